@@ -14,8 +14,7 @@ from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.change.changes import compare_texts
 from module_utils.systems.tomcat.config.attributes import list_refused_attributes
 from module_utils.systems.tomcat.config.catalina.parser import parse_server
-from module_utils.systems.tomcat.config.mod_jk.mounts import find_worker
-from module_utils.systems.tomcat.config.mod_jk.parser import parse_rendered
+from module_utils.systems.tomcat.config.mod_jk.parser import find_worker, parse_rendered
 from module_utils.systems.tomcat.config.mod_jk.workers_parser import Worker
 from module_utils.systems.tomcat.read.instances import describe_server
 from module_utils.systems.tomcat.system import TOMCAT

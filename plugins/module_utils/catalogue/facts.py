@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
-from typing import Generic, Literal, NamedTuple, Optional, TypedDict, TypeVar
+from typing import Any, Generic, Literal, NamedTuple, Optional, TypedDict, TypeVar
 
 from ..host.certificates import Expiry
 from ..host.client import Answer, Endpoint
@@ -259,3 +259,6 @@ class Facts(Generic[FilesT, RuntimeT]):
             if host in self.machines and self.machines[host]["physical_id"]:
                 hosts.setdefault(self.machines[host]["physical_id"], []).append(host)
         return hosts
+
+
+AnyFacts = Facts[Any, Any]

@@ -12,7 +12,7 @@ from keepalived_group import Group
 from module_utils.pipeline.planning.vips import check_node_addresses, list_missing_vips
 from module_utils.systems.heartbeat.read import cluster as heartbeat
 from module_utils.systems.keepalived.read import cluster as keepalived
-from module_utils.systems.pacemaker.read import members as pacemaker
+from module_utils.systems.pacemaker.read import cluster as pacemaker
 from pacemaker_simulator import Simulator
 
 

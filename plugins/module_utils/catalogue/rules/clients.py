@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from typing import Any
 
 from ..clients import VARIABLE, check_clients
+from ..facts import AnyFacts
 from ..finding import Outcome
 from ..node_ports import check_ports
 from ..rule import Rule
-from .members import AnyFacts
 
 
 def _check_answers(facts: AnyFacts) -> Iterator[Outcome]:

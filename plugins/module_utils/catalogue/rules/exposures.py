@@ -10,10 +10,9 @@ from typing import Any
 
 from ...host.packet_filter import Verdict
 from ..exposure import Danger
-from ..facts import Facts, FilesT, RuntimeT
+from ..facts import AnyFacts, Facts, FilesT, RuntimeT
 from ..finding import Finding, NotChecked, Outcome
 from ..rule import Rule
-from .members import AnyFacts
 
 
 def build_rules(dangers: Iterable[Danger]) -> list[Rule[Any, Any]]:

@@ -10,10 +10,10 @@ from typing import Any
 
 from ...host.certificates import WARNING_DAYS
 from ..differences import find_differences, list_equal
+from ..facts import AnyFacts
 from ..finding import Finding, NotChecked, Outcome, Value
 from ..peers import is_loopback
 from ..rule import Rule
-from .members import AnyFacts
 
 _CLOCK_TOLERANCE_S = 2.0
 

@@ -8,13 +8,11 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from ..differences import find_differences, number_digests
-from ..facts import Facts, Setting
+from ..facts import AnyFacts, Setting
 from ..finding import LEVELS, Finding, NotChecked, Outcome, Value
 from ..rule import Rule
 from .configs import CONFIG_INVALID
 from .root_commands import START_PROGRAM_UNSAFE
-
-AnyFacts = Facts[Any, Any]
 
 
 def check_stopped(facts: AnyFacts) -> Iterator[Finding]:

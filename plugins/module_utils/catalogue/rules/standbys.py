@@ -10,10 +10,9 @@ from typing import Any
 
 from ...host.listeners import Listener, is_listening_at
 from ...host.service_config import NO_RESULT, TEST_COMMANDS
-from ..facts import Member
+from ..facts import AnyFacts, Member
 from ..finding import Finding, NotChecked, Outcome
 from ..rule import Rule
-from .members import AnyFacts
 
 #: What the programs say of an address that is missing. It may be the VIP.
 _LACKS_ADDRESS = re.compile("assign requested address", re.IGNORECASE)

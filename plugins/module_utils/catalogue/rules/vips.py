@@ -9,9 +9,9 @@ from collections.abc import Iterator, Sequence
 from typing import Any
 
 from ..differences import list_equal
+from ..facts import AnyFacts
 from ..finding import Finding, NotChecked, Outcome
 from ..rule import Rule
-from .members import AnyFacts
 
 
 def _list_vips(facts: AnyFacts) -> list[str]:

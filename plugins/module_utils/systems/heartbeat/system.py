@@ -4,11 +4,11 @@
 
 from __future__ import annotations
 
-from typing import Optional
+from typing import Optional, TypedDict
 
 from ...pipeline.planning import vips
 from ...pipeline.system import System
-from ...pipeline.types import Arguments, StateQuery
+from ...pipeline.types import StateQuery
 from .adopt import variables
 from .change import check, plan
 from .change.migration.plan import FILES_NOT_LOADED
@@ -21,7 +21,16 @@ from .verbs import drill, plans
 from .verbs.uninstall import describe_footprint
 
 
-def build_state_arguments(query: StateQuery[Params]) -> Arguments:
+class StateArguments(TypedDict):
+    """The arguments of the module heartbeat_info."""
+
+    absent: list[str]
+    service_name: str
+    config_dir: str
+    linux_ha: bool
+
+
+def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
     """Name the members that are down on purpose. The daemon knows them by their node names."""
     names: list[Optional[str]] = [query.get_variable(host, "heartbeat_node_name") for host in query.absent]
     return {

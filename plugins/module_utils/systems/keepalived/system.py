@@ -4,8 +4,10 @@
 
 from __future__ import annotations
 
+from typing import TypedDict
+
 from ...pipeline.system import System
-from ...pipeline.types import Arguments, StateQuery
+from ...pipeline.types import StateQuery
 from .adopt import variables
 from .change import check, plan
 from .config import params, render, values
@@ -17,7 +19,14 @@ from .verbs import drill, plans
 from .verbs.uninstall import describe_footprint
 
 
-def build_state_arguments(query: StateQuery[Params]) -> Arguments:
+class StateArguments(TypedDict):
+    """Arguments of the module keepalived_info."""
+
+    service_name: str
+    config_dir: str
+
+
+def build_state_arguments(query: StateQuery[Params]) -> StateArguments:
     """Return the arguments for the module keepalived_info."""
     return {
         "service_name": query.get_variable(query.host, "keepalived_service_name") or "keepalived",

@@ -22,15 +22,8 @@ from .config.render import (
     render_config,
 )
 from .config.values import compute_values
-from .read.members import (
-    describe_cluster,
-    list_disabled_units,
-    list_drained,
-    list_members,
-    list_missing,
-    list_planned_members,
-    list_served_addresses,
-)
+from .read.cluster import describe_cluster, list_disabled_units, list_drained, list_missing, list_planned_members
+from .read.members import list_members, list_served_addresses
 from .rules.catalogue import RULES
 from .types import Config, Params, State, Validation, Values
 from .verbs.drill import describe_drill

@@ -15,7 +15,8 @@ from .config.params import parse_params
 from .config.render import TEMPLATES, list_secrets, render_config
 from .config.states import list_client_ports, list_drained, list_served, list_stopped_by_hand
 from .config.values import compute_values
-from .read.members import describe_cluster, list_members, list_planned_members
+from .read.cluster import describe_cluster, list_planned_members
+from .read.members import list_members
 from .rules.catalogue import RULES
 from .types import Config, Params, State, Validation, Values
 from .verbs import drain, plans

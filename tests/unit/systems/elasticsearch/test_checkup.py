@@ -13,7 +13,7 @@ from module_utils.pipeline.operations.adoption import Adoption
 from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.systems.elasticsearch.adopt.variables import adopt_cluster
 from module_utils.systems.elasticsearch.read.view import NO_VIEW
-from module_utils.systems.elasticsearch.rules.upkeep import compute_reserve
+from module_utils.systems.elasticsearch.rules.node import compute_reserve
 from module_utils.systems.elasticsearch.system import ELASTICSEARCH
 from rule_examples.elasticsearch import BACKUP, SLOW, TRANSPORTS
 

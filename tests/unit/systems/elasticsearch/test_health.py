@@ -13,8 +13,8 @@ import pytest
 from elasticsearch_world import HOSTS, STOPPED, FakeCluster, make_state
 from fake_http import HttpRequest, serve_http
 from module_utils.systems.elasticsearch.read.api import Client, Credentials
+from module_utils.systems.elasticsearch.read.cluster import describe_cluster
 from module_utils.systems.elasticsearch.read.local import find_cause
-from module_utils.systems.elasticsearch.read.members import describe_cluster
 from module_utils.systems.elasticsearch.read.view import read_view
 from module_utils.systems.elasticsearch.rules import node as health
 from module_utils.systems.elasticsearch.rules.shards import (

@@ -19,7 +19,7 @@ from module_utils.pipeline.types import StateQuery
 from module_utils.systems.pacemaker.config.cib.elements import list_primitives
 from module_utils.systems.pacemaker.config.nodes import list_awaited_nodes
 from module_utils.systems.pacemaker.read import local
-from module_utils.systems.pacemaker.read.members import describe_cluster
+from module_utils.systems.pacemaker.read.cluster import describe_cluster
 from module_utils.systems.pacemaker.rules.gate import check_node
 from module_utils.systems.pacemaker.rules.node import KINDS
 from module_utils.systems.pacemaker.system import PACEMAKER

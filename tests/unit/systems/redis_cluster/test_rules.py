@@ -12,7 +12,7 @@ import pytest
 from module_utils.host.accounts import ROOT
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import Request
-from module_utils.systems.redis_cluster.change.check import check_instance
+from module_utils.systems.redis_cluster.change.instance.check import check_instance
 from module_utils.systems.redis_cluster.change.instance.validate import check_bind
 from module_utils.systems.redis_cluster.change.planned import describe_rendered
 from module_utils.systems.redis_cluster.change.validate import diff_instance_files

@@ -24,7 +24,7 @@ from module_utils.systems.tomcat.config.catalina.parser import parse_server, par
 from module_utils.systems.tomcat.config.rollout import Rollout
 from module_utils.systems.tomcat.read import ajp, daemons, export, found_pages, state
 from module_utils.systems.tomcat.read.apache import read_apache
-from module_utils.systems.tomcat.read.members import describe_cluster
+from module_utils.systems.tomcat.read.cluster import describe_cluster
 from module_utils.systems.tomcat.read.reader import READER
 from module_utils.systems.tomcat.read.tomcats import FoundTomcat
 from module_utils.systems.tomcat.system import TOMCAT

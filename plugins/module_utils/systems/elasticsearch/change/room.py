@@ -14,7 +14,7 @@ from ....pipeline.errors import ValidationError, shorten_reasons
 from ..config.schema import to_list
 from ..config.settings import EXCLUDED, LACKS_DISK
 from ..read.api import Client
-from ..rules.upkeep import compute_reserve
+from ..rules.node import compute_reserve
 
 _DISK = "cluster.routing.allocation.disk"
 

@@ -16,8 +16,7 @@ from pathlib import Path
 
 from ....host.deletion import remove_tree
 from ....host.files import read_text
-from ....pipeline.errors import ValidationError, raise_errors
-from ....pipeline.variables.controller import check_readable, check_writable
+from ....pipeline.errors import ValidationError
 
 #: in the directory of the CA: the CA that replaces it when a rotation ends
 NEXT_DIR = "next"
@@ -97,12 +96,6 @@ def list_lost_names(directory: str, name: str, names: Iterable[str]) -> list[str
     output = _run_openssl("x509", "-in", f"{directory}/{name}.crt", "-noout", "-ext", "subjectAltName")
     desired_names = format_subject_names(names).split(", ")
     return [entry for entry in _SUBJECT_NAME.findall(output) if format_subject_names([entry]) not in desired_names]
-
-
-def check_can_sign(directory: str) -> None:
-    """Raise ValidationError unless this user can make certificates in the directory of the CA."""
-    variable = "elasticsearch_ca_dir"
-    raise_errors(check_writable(variable, directory) + check_readable(variable, [f"{directory}/ca.key"]))
 
 
 def issue_certificate(directory: str, cluster: str, name: str, names: Iterable[str], days: int) -> None:

@@ -8,7 +8,7 @@ import os
 
 from ....host.files import hash_file
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
-from ....pipeline.variables.controller import check_readable
+from ....pipeline.variables.controller import check_readable, check_writable
 from ..types import ElasticsearchCluster, Member, Params, State, Values
 from . import certificate
 from .addresses import (
@@ -49,7 +49,7 @@ def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
             errors[host] = error.messages
     raise_errors(_check_shared_variables(cluster) + group_by_message(errors) + _check_local_files(cluster))
     if not cluster.request.verb and any(entry["renewal"] for entry in values.values()):
-        certificate.check_can_sign(cluster.shared_params["ca_dir"])
+        check_can_sign(cluster.shared_params["ca_dir"])
     return values
 
 
@@ -174,3 +174,9 @@ def check_foreign(params: Params, state: State) -> list[str]:
         "an Elasticsearch cluster runs here that this role did not make. To take it over, run steadfast.ha.adopt. It "
         "writes the variables, with elasticsearch_service_name and elasticsearch_replace_config=true"
     ]
+
+
+def check_can_sign(directory: str) -> None:
+    """Raise ValidationError unless this user can make certificates in the directory of the CA."""
+    variable = "elasticsearch_ca_dir"
+    raise_errors(check_writable(variable, directory) + check_readable(variable, [f"{directory}/ca.key"]))

@@ -15,7 +15,6 @@ from ....host.files import read_text
 from ....host.listeners import list_own_addresses
 from ....host.memory import read_memory_limit
 from ....host.packages import detect_os_family
-from ....pipeline.types import Arguments, StateQuery
 from ..config.certificate import read_certificates
 from ..config.service import PACKAGE_DATA, ROLE_MARK
 from ..config.settings import (
@@ -26,7 +25,7 @@ from ..config.settings import (
     compute_longest_election_ms,
 )
 from ..rules.node import check_joined
-from ..types import NodeView, Params, State
+from ..types import NodeView, State
 from . import by_hand
 from .facts import read_facts
 from .identity import read_identities
@@ -34,26 +33,6 @@ from .local import Node, locate_node
 from .view import (
     ask_node,
 )
-
-#: the variables that the module takes
-_OPTIONS = ("user", "password", "service_name", "service_user", "work_dir")
-
-
-def build_state_arguments(query: StateQuery[Params]) -> Arguments:
-    """Return the arguments of the module elasticsearch_info.
-
-    A node that leaves does not have to be healthy. A drill needs all nodes, also one that an operator has stopped.
-    """
-    if params := query.params:
-        expect = "nothing" if query.host in params["leaving"] else "healthy_or_stopped"
-        arguments = {**{key: params.get(key) for key in _OPTIONS}, "absent": query.absent, "expect": expect}
-        if query.request.verb in ("backup", "restore", "restore_drill"):
-            arguments["repository"] = query.request.backup.partition("/")[0]
-        if query.request.verb == "rotate":
-            arguments["former_password"] = params["former_password"]
-        return arguments
-    options = {key: query.get_variable(query.host, f"elasticsearch_{key}") for key in _OPTIONS}
-    return {**{key: value for key, value in options.items() if value is not None}, "absent": query.absent}
 
 
 def read_state(

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterable
 
 from ....pipeline.errors import shorten_reasons
@@ -114,3 +115,10 @@ def check_votes(view: View) -> list[str]:
     if 0 < len(view["voting"]) < candidates - 1 + candidates % 2:
         return [f"only {', '.join(view['voting'])} may vote, although more nodes are master-eligible"]
     return []
+
+
+def compute_reserve(watermark: str, total: int) -> float:
+    """Return the bytes of a disk that have to stay free. Raises ValueError."""
+    if size := re.fullmatch(r"([\d.]+)\s*(b|[kmgtp])b?", watermark.lower()):
+        return float(size[1]) * (1 << 10 * "bkmgtp".index(size[2]))
+    return total * (1 - (float(watermark[:-1]) / 100 if watermark.endswith("%") else float(watermark)))

@@ -4,13 +4,13 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterator, Sequence
 
 from ....catalogue.finding import Finding, NotChecked, Outcome
 from ....catalogue.rule import Rule
 from ..config.files import get_settings, locate
 from ..types import ElasticsearchFacts, ElasticsearchRule, NodeState, Slow
+from .node import compute_reserve
 from .views import list_best_view
 
 _LOW_WATERMARK = "cluster.routing.allocation.disk.watermark.low"
@@ -31,13 +31,6 @@ def _ask_master(
                 yield from check(state, slow)
 
     return check_cluster
-
-
-def compute_reserve(watermark: str, total: int) -> float:
-    """Return the bytes of a disk that have to stay free. Raises ValueError."""
-    if size := re.fullmatch(r"([\d.]+)\s*(b|[kmgtp])b?", watermark.lower()):
-        return float(size[1]) * (1 << 10 * "bkmgtp".index(size[2]))
-    return total * (1 - (float(watermark[:-1]) / 100 if watermark.endswith("%") else float(watermark)))
 
 
 def _check_room(state: NodeState, slow: Slow) -> Iterator[Outcome]:

@@ -8,7 +8,7 @@ from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ....pipeline.operations.verbs import select_secrets
 from ....pipeline.plan import Plan, Step
 from ..change.check import is_secured
-from ..config.certificate import check_can_sign
+from ..config.values import check_can_sign
 from ..types import ElasticsearchCluster
 from .plans import find_master
 from .secret_change import BOOTSTRAP_PASSWORD

@@ -4,14 +4,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-
 from ....catalogue.acceptance import Acceptance
-from ....catalogue.finding import Finding
 from ....catalogue.new_checks import NEW_CHECK_FAILS
 from ....catalogue.rule import Gate
 from ....pipeline import endings
 from ....pipeline.planning import vips
+from ..read.replicas import NO_REPLICA_READY
+from .validate import STARTS_OUTSIDE_CLUSTER
 
 WRONG_UNIT_NAME = Gate(
     "wrong-unit-name",
@@ -66,20 +65,12 @@ LAST_LINK_REMOVED = Gate(
 DLM_NEEDS_COROSYNC = Gate(
     "dlm-needs-corosync", "corosync would restart below DLM", "The nodes would be fenced", "always"
 )
-STARTS_OUTSIDE_CLUSTER = Gate(
-    "starts-outside-cluster", "A declared resource also starts without Pacemaker", "It would run on two nodes", "always"
-)
 VERB_WITHOUT_QUORUM = Gate("verb-without-quorum", "The node has no quorum", "No resource can move", "always")
 NO_HAND_OVER = Gate(
     "no-hand-over",
     "crm_simulate does not expect what the verb asks for",
     "A resource would stop, or stay where it is",
     "always",
-)
-NO_REPLICA_READY = Gate(
-    "no-replica-ready",
-    "A promoted instance would stop, and no other is ready",
-    "Clients are not served, or the latest writes are lost",
 )
 
 GATES = (
@@ -105,12 +96,6 @@ GATES = (
     vips.VIP_IS_GATEWAY,
     vips.VIP_IN_USE,
 )
-
-
-def refuse_demotion(reasons: Sequence[str]) -> list[Finding]:
-    """Return one finding for all reasons of ``wait_for_replicas``, or none."""
-    text = f"the primary would stop, but {'; '.join(dict.fromkeys(reasons))}"
-    return [NO_REPLICA_READY.refuse("", text, "Repair the replication, or wait for it")] if reasons else []
 
 
 def is_replica_needed(acceptance: Acceptance) -> bool:

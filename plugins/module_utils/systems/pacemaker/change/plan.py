@@ -13,7 +13,7 @@ from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.planning.vips import check_new_addresses
 from ....pipeline.refusal import require_acceptance
 from ..config.nodes import list_resources_on
-from ..read.members import describe_cluster
+from ..read.cluster import describe_cluster
 from ..rules.node import KINDS
 from ..types import PacemakerCluster
 from .preconditions import ClusterChange, check_preconditions

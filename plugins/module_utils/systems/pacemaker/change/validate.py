@@ -17,6 +17,7 @@ from xml.etree.ElementTree import Element
 
 from ....catalogue.finding import FindingData
 from ....catalogue.new_checks import NewCheck, try_new_check
+from ....catalogue.rule import Gate
 from ....catalogue.rules.root_commands import ROOT_COMMAND_UNSAFE
 from ....host import network, systemd
 from ....host.files import diff_entries, diff_texts, find_differing, read_text
@@ -42,16 +43,19 @@ from ..read.cli import NOT_INSTALLED, Cli, MissingAgentError, are_tools_installe
 from ..read.files import describe_cib, extract_message, turn_logging_off
 from ..read.group_agents import list_agents
 from ..read.local import read_local_resources
-from ..read.replicas import wait_for_replicas
+from ..read.replicas import refuse_demotion, wait_for_replicas
 from ..read.root_commands import check_commands
 from ..read.status import Move
 from ..read.summary import read_promotion_scores
 from ..rules.local import find_starts_beside_unit
 from ..types import Config, Validation
 from .endings import find_endings
-from .gates import STARTS_OUTSIDE_CLUSTER, refuse_demotion
 from .patch import CibPatcher
 from .pcs import check_pcs_setup, find_new_password
+
+STARTS_OUTSIDE_CLUSTER = Gate(
+    "starts-outside-cluster", "A declared resource also starts without Pacemaker", "It would run on two nodes", "always"
+)
 
 
 def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:

@@ -1,25 +1,22 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Describes a node for the rules, as it runs or with its rendered files."""
+"""Describes a node for the rules, as it runs."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable
 
 from ....catalogue.facts import Member, Setting
 from ....catalogue.finding import Finding
-from ....pipeline.planning.vips import describe_holders
-from ....pipeline.rendered_files import format_location
 from ..config.corosync.options import find_node_line, list_fixed_keys
 from ..config.corosync.parser import Config as ParsedConfig
 from ..config.corosync.parser import Keys, Section, get_link_port, index_nodes, parse_config
 from ..config.databases import list_promoted, list_replicated
 from ..config.layout import get_config_path
 from ..config.nodes import get_own_name, list_available_nodes, list_own_addresses, list_resources_on
-from ..config.render import COROSYNC_CONF, parse_rendered
 from ..rules.exposure import list_exposures
 from ..rules.local import has_filesystem, may_run_later
-from ..types import Config, Files, NodeFiles, PacemakerMember, Params, State, Validation
+from ..types import Files, NodeFiles, PacemakerMember, State
 
 #: They differ by design, or are compared as the nodelist.
 _NOT_SHARED = ("nodelist.", "totem.nodeid")
@@ -36,11 +33,11 @@ def list_members(state: State) -> list[PacemakerMember]:
     member.units = [state["layout"]["services"]["pacemaker"]]
     member.version = state["version"]
     member.manual_stop = state["manual_stop"]
-    member.is_drained = _is_drained(state)
+    member.is_drained = is_drained(state)
     member.may_start_by_hand = bool(list_replicated(state))
     member.is_serving = bool(resources)
     member.can_serve = node in list_available_nodes(state)
-    member.role = f"runs {', '.join(_label_resources(state, node))}" if resources else "runs no service"
+    member.role = f"runs {', '.join(label_resources(state, node))}" if resources else "runs no service"
     member.held_vips = list_served_addresses(state)
     member.offers = state["offers"]
     member.services = sorted(
@@ -53,28 +50,11 @@ def list_members(state: State) -> list[PacemakerMember]:
     return [member]
 
 
-def list_planned_members(params: Params, config: Config, validation: Validation) -> list[PacemakerMember]:
-    """Return the node as its rendered files describe it. ``check_configs`` sees to it that all have the same."""
-    rendered = config["corosync_conf"]
-    files = Files(
-        parse_rendered(rendered),
-        lambda line: format_location(rendered, line),
-        validation["cib"],
-        has_variables=rendered["template"] == COROSYNC_CONF.name,
-        is_untried=not config["is_proven"],
-    )
-    member = _describe_files(files, files.corosync.keys)
-    member.aliases = [params["node_name"]]
-    # See __pacemaker_needs in the variables of the role.
-    member.sysctl = {"net.ipv4.conf.all.promote_secondaries": "1"}
-    return [member]
-
-
 def _describe_node_files(state: State, node_files: NodeFiles) -> PacemakerMember:
     path = get_config_path(state["layout"])
     config = parse_config(node_files["text"])
     files = Files(config, lambda line: f"{path}:{line}" if line else path, node_files["cib"])
-    member = _describe_files(files, state["corosync"]["loaded"] or config.keys)
+    member = describe_files(files, state["corosync"]["loaded"] or config.keys)
     member.keys = member.keys or [f"{member.cluster_name}/{name}" for name in state["cib"]["nodes"].values()]
     member.findings = [Finding(**data) for data in node_files["findings"]]
     member.not_checked = list(node_files["not_checked"])
@@ -96,7 +76,7 @@ def _describe_loaded_file(state: State) -> PacemakerMember:
     return Member(shared=_list_settings(ParsedConfig(Section("", 0), keys), lambda _line: path) if keys else {})
 
 
-def _describe_files(files: Files, keys: Keys) -> PacemakerMember:
+def describe_files(files: Files, keys: Keys) -> PacemakerMember:
     """``keys`` are those that corosync runs with."""
     config = files.corosync
     name = keys.get("totem.cluster_name", "")
@@ -140,58 +120,18 @@ def _list_settings(config: ParsedConfig, locate: Callable[[int], str]) -> dict[s
     return settings
 
 
-def _label_resources(state: State, node: str) -> list[str]:
+def label_resources(state: State, node: str) -> list[str]:
+    """Return the resources that run on a node, and say which are promoted."""
     promoted = list_promoted(state, node)
     return [f"{name} (promoted: the primary)" if name in promoted else name for name in list_resources_on(state, node)]
 
 
-def list_disabled_units(state: State) -> list[str]:
-    """Return the daemons that run, and that a boot would not start."""
-    units = state["units"]
-    services = [name for name in ("corosync", "qdevice", "pacemaker") if units[name]["pid"]]
-    return [state["layout"]["services"][name] for name in services if not units[name]["is_enabled"]]
-
-
-def _is_drained(state: State) -> bool:
+def is_drained(state: State) -> bool:
+    """Return whether an operator has drained this node."""
     node = state["nodes"].get(get_own_name(state))
     return bool(node and node["standby"])
-
-
-def list_drained(states: Mapping[str, State]) -> list[str]:
-    """Return the running hosts that are in standby."""
-    return [host for host, state in states.items() if _is_drained(state)]
-
-
-def list_missing(params: Params, state: State) -> list[str]:
-    """Return the corosync links that are declared, but that a running node does not have."""
-    node = index_nodes(state["corosync"]["loaded"]).get(state["corosync"]["id"])
-    declared = [address for address in params["addresses"] if address]
-    if node is None or len(declared) <= len(node.addresses):
-        return []
-    return [f"the link at {address}" for address in declared if address not in node.addresses.values()]
 
 
 def list_served_addresses(state: State) -> list[str]:
     """Return the addresses of resources that this node has."""
     return [address for address in list_own_addresses(state) if address in state["cib"]["addresses"]]
-
-
-def describe_cluster(states: Mapping[str, State]) -> str:
-    """Return a summary of which node runs which resources, and which nodes can take over."""
-    state = next((state for state in states.values() if state["running"]), None)
-    if state is None:
-        return "Pacemaker runs on no node."
-    online = {name: node for name, node in state["nodes"].items() if node["online"]}
-    drained = [name for name, node in online.items() if node["standby"] or node["maintenance"]]
-    resources_by_node = {name: list_resources_on(state, name) for name in online}
-    running = list(dict.fromkeys(resource for resources in resources_by_node.values() for resource in resources))
-    banned = [name for name in online if not resources_by_node[name] and _is_banned_from_all(state, name, running)]
-    holders = describe_holders({name: _label_resources(state, name) for name in online if name not in banned}, drained)
-    bans = [f"Constraints keep these resources off {', '.join(banned)}."] if banned else []
-    return " ".join([holders, *bans])
-
-
-def _is_banned_from_all(state: State, node: str, resources: Collection[str]) -> bool:
-    """Return whether constraints keep all of these resources off a node."""
-    bans = {ban["resource"] for ban in state["bans"] if ban["node"] == node and not ban["promoted_only"]}
-    return bool(resources) and all(bans & {name, state["resources"][name]["parent"]} for name in resources)

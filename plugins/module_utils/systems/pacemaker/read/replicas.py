@@ -6,8 +6,10 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 
+from ....catalogue.finding import Finding
+from ....catalogue.rule import Gate
 from ....host.accounts import find_account, run_as
 from ....host.process import Run, poll
 from ....trust.commands import describe_unsafe_command
@@ -21,6 +23,11 @@ _BEHIND = "it does not get the latest changes"
 _NO_ANSWER = "the primary does not answer psql, so it is not known whether that node has the latest changes"
 _POSITION = "SELECT pg_current_wal_flush_lsn()"
 _RECEIVERS = "SELECT application_name FROM pg_stat_replication WHERE state = 'streaming' AND flush_lsn >= '{}'"
+NO_REPLICA_READY = Gate(
+    "no-replica-ready",
+    "A promoted instance would stop, and no other is ready",
+    "Clients are not served, or the latest writes are lost",
+)
 
 
 def wait_for_replicas(cli: Cli, primary: str, names: Collection[str], timeout_s: float, target: str = "") -> list[str]:
@@ -83,3 +90,9 @@ def ask_start_guard(run: Run) -> str:
     if not os.path.exists(START_GUARD_PATH) or describe_unsafe_command([START_GUARD_PATH]):
         return ""
     return run([START_GUARD_PATH])[1].strip()
+
+
+def refuse_demotion(reasons: Sequence[str]) -> list[Finding]:
+    """Return one finding for all reasons of ``wait_for_replicas``, or none."""
+    text = f"the primary would stop, but {'; '.join(dict.fromkeys(reasons))}"
+    return [NO_REPLICA_READY.refuse("", text, "Repair the replication, or wait for it")] if reasons else []

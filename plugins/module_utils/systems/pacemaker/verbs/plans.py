@@ -21,7 +21,8 @@ from ..change.preconditions import ClusterChange
 from ..config.corosync.parser import index_nodes
 from ..config.databases import list_promoted
 from ..config.nodes import get_own_name, list_available_nodes, list_resources_on
-from ..read.members import list_drained
+from ..read.cluster import list_drained
+from ..read.replicas import refuse_demotion
 from ..rules.local import can_start_all
 from ..types import PacemakerCluster, State
 
@@ -148,7 +149,7 @@ def _build_step(cluster: PacemakerCluster, host: str) -> Step:
     prediction = state["prediction"]
     refusals = [gates.NO_HAND_OVER.refuse("", error, "") for error in prediction["errors"]]
     reasons = [reason for other in cluster.states.values() for reason in other["prediction"]["replica_errors"]]
-    refusals += gates.refuse_demotion(reasons)
+    refusals += refuse_demotion(reasons)
     if not state["quorate"] and verb != "undrain":
         text = f"{host} has no quorum, so no resource can move"
         refusals.append(gates.VERB_WITHOUT_QUORUM.refuse("", text, "steadfast.ha.pacemaker_verify says why"))

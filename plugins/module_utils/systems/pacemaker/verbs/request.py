@@ -13,12 +13,11 @@ from ....catalogue.acceptance import Acceptance
 from ....host.process import poll
 from ....pipeline.errors import ValidationError
 from ....pipeline.refusal import require_acceptance
-from ..change.gates import refuse_demotion
 from ..config.databases import list_promoted
 from ..config.nodes import describe_unclean_node
 from ..config.status import Status
 from ..read.cli import Cli
-from ..read.replicas import wait_for_replicas
+from ..read.replicas import refuse_demotion, wait_for_replicas
 from . import moves, operations
 from .operations import Operation
 

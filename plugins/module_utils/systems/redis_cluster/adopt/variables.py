@@ -13,7 +13,7 @@ from ....catalogue.rule import apply_rules
 from ....pipeline.errors import group_by_message, raise_errors
 from ....pipeline.operations.adoption import Adoption
 from ....pipeline.types import Value
-from ..change.check import check_acl
+from ..change.instance.check import check_acl
 from ..change.validate import check_version
 from ..config.acl import index_users, parse_acl
 from ..config.params import MANAGED_DIRECTIVES, check_password_strength

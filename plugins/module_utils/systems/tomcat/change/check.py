@@ -8,14 +8,13 @@ from collections.abc import Mapping, Sequence
 
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ....pipeline.rendered_files import format_location
-from ..config.mod_jk.mounts import find_worker
 from ..config.mod_jk.pages import list_used_workers
-from ..config.mod_jk.parser import ParsedBalancer, parse_rendered
+from ..config.mod_jk.parser import ParsedBalancer, find_worker, parse_rendered
 from ..config.mod_jk.types import Backend, BalancerConfig
 from ..config.mod_jk.workers import LOOPBACK_NAMES, is_host_of
 from ..config.mod_jk.workers_parser import Worker
 from ..config.ports import is_wildcard
-from ..read.members import describe_rendered_balancer
+from ..read.cluster import describe_rendered_balancer
 from ..rules.connections import is_mounted
 from ..types import TomcatCluster
 from .catalina import check as catalina

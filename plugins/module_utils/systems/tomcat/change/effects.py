@@ -7,9 +7,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 
-from ..config.catalina.instances import is_found_unit
-from ..config.mod_jk.mounts import find_worker
-from ..config.mod_jk.parser import ParsedBalancer, parse_rendered
+from ..config.catalina.names import is_found_unit
+from ..config.mod_jk.parser import ParsedBalancer, find_worker, parse_rendered
 from ..config.mod_jk.types import Page
 from ..config.ports import is_loopback
 from ..config.rollout import ANY_PATH, Batch, Rollout

@@ -18,7 +18,7 @@ from ..config.mod_jk.workers_parser import Worker
 from ..config.ports import is_loopback, is_wildcard
 from ..config.rollout import ANY_PATH, Batch, Rollout
 from ..config.states import list_carried_pages, list_peers_lacking_writes
-from ..read.members import describe_rendered_balancer
+from ..read.cluster import describe_rendered_balancer
 from ..rules.copies import refuse_gaps, refuse_unknown
 from ..rules.workers import find_config_errors, find_mount_errors, find_shadowed_sites
 from ..types import TomcatCluster

@@ -22,7 +22,7 @@ from ....trust.commands import describe_unsafe_command
 from ....trust.files import describe_unsafe_files, format_refusal
 from ..config import ports
 from ..config.catalina import parser, war
-from ..config.catalina.instances import format_unit
+from ..config.catalina.names import format_unit
 from ..config.catalina.types import InstanceConfig, TomcatConfig
 from ..config.file_set import read_path
 from ..config.mod_jk.types import BalancerConfig

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import Optional
 
 from ..types import State
-from .catalina.instances import is_found_unit
+from .catalina.names import is_found_unit
 from .catalina.types import InstanceState
 from .catalina.war import to_context_path
 from .mod_jk.types import WorkerState, WorkerUse

@@ -11,7 +11,7 @@ from typing import Optional
 from ....host.listeners import Listener, list_own_addresses, read_tcp_listeners
 from ....host.process import Run
 from ..config import ports
-from ..config.catalina.instances import is_absent
+from ..config.catalina.names import is_absent
 from ..config.catalina.types import Fault
 from ..config.mod_jk.parser import ParsedBalancer
 from ..config.mod_jk.schema import get_number

@@ -19,7 +19,7 @@ from ....host.accounts import acting_as
 from ....host.files import read_text
 from ....host.inspection import Node
 from ....pipeline.rendered_files import format_mark
-from ..config.catalina.instances import format_unit, is_absent
+from ..config.catalina.names import format_unit, is_absent
 from ..config.catalina.types import DEFAULT_SERVICE_NAME, Fault, InstanceState
 from ..config.mod_jk.types import BalancerState, ExpectedBalancer, Layout
 from ..config.states import format_apache_id

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from ....host import systemd
 from ....host.process import Run, read_environment
 from ....trust.files import describe_unsafe_files
-from ..config.catalina.instances import format_unit
+from ..config.catalina.names import format_unit
 
 
 @dataclass(frozen=True)

@@ -4,16 +4,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple, Optional
 
 from ....catalogue.facts import Facts, Member
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Rule
-from ..config.catalina.types import InstanceState
+from ..config.catalina.types import SEND_FLAGS, InstanceState
 from ..config.facts import BalancerFacts, Element, Files, MountFacts, SiteFacts, Target, TomcatFiles, WorkerFacts
-from ..config.mod_jk.mounts import find_worker
+from ..config.mod_jk.parser import find_worker
 from ..config.mod_jk.types import BalancerState
 from ..types import State
 
@@ -161,3 +161,15 @@ def group_peers(facts: TomcatFacts) -> list[list[Tomcat]]:
         if tomcat.files["name"] and tomcat.files["replication"]:
             groups.setdefault(None, []).append(tomcat)
     return list({tuple(tomcat.id for tomcat in group): group for group in groups.values()}.values())
+
+
+def list_asynchronous_clusters(tomcat: Tomcat) -> Iterator[Element]:
+    """Yield each <Cluster> with which a user gets a page before the peers have its changes. That is the default."""
+    for element in tomcat.files["elements"]:
+        options = element["attributes"].get("channelSendOptions", "8")
+        if options.isdecimal():
+            is_synchronous = bool(int(options) & SEND_FLAGS["synchronized_ack"])
+        else:
+            is_synchronous = any(word.strip() in ("sync", "synchronized_ack") for word in options.split(","))
+        if element["tag"] == "Cluster" and not is_synchronous:
+            yield element

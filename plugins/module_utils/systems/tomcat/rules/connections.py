@@ -24,6 +24,7 @@ from .cluster import (
     TomcatRule,
     endanger,
     find_mounted_workers,
+    list_asynchronous_clusters,
     list_balancers,
     list_connections,
     list_hosts,
@@ -31,7 +32,6 @@ from .cluster import (
     list_user_mounts,
     report,
 )
-from .replication import list_asynchronous_clusters
 
 #: A Tomcat waits 5 s for a peer that hangs, and a page may have to wait twice.
 _SHORTEST_REPLY_TIMEOUT_MS = 10_000

@@ -14,8 +14,15 @@ from ....catalogue.finding import Finding, NotChecked, Outcome
 from ....catalogue.rule import Rule
 from ..config.catalina.types import Copies, Gap, InstanceState
 from ..config.states import is_from_cut
-from .cluster import CLUSTER_HOW_TO, TomcatFacts, TomcatMember, TomcatRule, collect_states, list_tomcats
-from .replication import list_asynchronous_clusters
+from .cluster import (
+    CLUSTER_HOW_TO,
+    TomcatFacts,
+    TomcatMember,
+    TomcatRule,
+    collect_states,
+    list_asynchronous_clusters,
+    list_tomcats,
+)
 
 _COMPARISON = "the sessions that each Tomcat reports"
 

@@ -10,10 +10,19 @@ from dataclasses import replace
 
 from ....catalogue.finding import Finding, NotChecked, Outcome, Value
 from ....catalogue.rule import Rule
-from ..config.catalina.schema import SEND_FLAGS
-from ..config.facts import Element, StaticMember
+from ..config.facts import StaticMember
 from ..config.ports import is_loopback
-from .cluster import CLUSTER_HOW_TO, Tomcat, TomcatFacts, TomcatRule, endanger, group_peers, list_tomcats, report
+from .cluster import (
+    CLUSTER_HOW_TO,
+    Tomcat,
+    TomcatFacts,
+    TomcatRule,
+    endanger,
+    group_peers,
+    list_asynchronous_clusters,
+    list_tomcats,
+    report,
+)
 
 _DEFAULT_GROUP = "228.0.0.4:45564"
 #: To write these into <Cluster> changes nothing.
@@ -24,18 +33,6 @@ def _list_replicating(facts: TomcatFacts) -> list[Tomcat]:
     """Return the Tomcats with a <Cluster>; none if there is no other one that could get their sessions."""
     tomcats = [tomcat for tomcat in list_tomcats(facts.members) if tomcat.files["replication"]]
     return tomcats if len(tomcats) > 1 or facts.is_partial else []
-
-
-def list_asynchronous_clusters(tomcat: Tomcat) -> Iterator[Element]:
-    """Yield each <Cluster> with which a user gets a page before the peers have its changes. That is the default."""
-    for element in tomcat.files["elements"]:
-        options = element["attributes"].get("channelSendOptions", "8")
-        if options.isdecimal():
-            is_synchronous = bool(int(options) & SEND_FLAGS["synchronized_ack"])
-        else:
-            is_synchronous = any(word.strip() in ("sync", "synchronized_ack") for word in options.split(","))
-        if element["tag"] == "Cluster" and not is_synchronous:
-            yield element
 
 
 def _check_send_options(facts: TomcatFacts) -> Iterator[Finding]:

@@ -13,7 +13,7 @@ from ....catalogue.finding import Finding, Level
 from ....catalogue.rule import Rule
 from ....pipeline.errors import suggest
 from ..config.facts import BalancerFacts, SiteFacts
-from ..config.mod_jk.mounts import find_worker
+from ..config.mod_jk.parser import find_worker
 from ..config.mod_jk.schema import get_number
 from ..config.mod_jk.workers_parser import get_endpoint
 from ..config.ports import is_wildcard

@@ -14,7 +14,7 @@ from ....drill.profile import Bound, Effect, Profile
 from ....host.process_table import BY_HAND_PREFIX
 from ....pipeline.errors import ValidationError
 from ....pipeline.operations.drill import ANY_ANSWER, DrillQuery, format_timer
-from ..config.catalina.instances import format_unit
+from ..config.catalina.names import format_unit
 from ..config.catalina.types import InstanceState
 from ..config.catalina.war import to_context_path
 from ..config.mod_jk.types import BalancerState, Page, WorkerState

@@ -10,7 +10,8 @@ from dataclasses import dataclass, field
 from typing import Optional
 
 import pytest
-from module_utils.systems.pacemaker.verbs.migration.plan import Decision, NodeReport, Situation, decide_step
+from module_utils.systems.pacemaker.verbs.migration.plan import Decision, Situation, decide_step
+from module_utils.systems.pacemaker.verbs.migration.steps import NodeReport
 
 NODES = ("alpha", "beta", "gamma")
 #: lost: before the step; lost_late: after it; error: it does nothing; leaves: it leaves the filesystem mounted

@@ -13,7 +13,8 @@ import yaml
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.change.mod_jk.certificates import check_certificates
 from module_utils.systems.tomcat.change.mod_jk.service import Apache
-from module_utils.systems.tomcat.config.mod_jk import mounts, schema
+from module_utils.systems.tomcat.config.mod_jk import schema
+from module_utils.systems.tomcat.config.mod_jk.parser import find_worker
 from module_utils.systems.tomcat.read import drains, status
 from pipeline_run import ROOT
 from tomcat_cluster import make_application, parse_balancer
@@ -179,9 +180,7 @@ def test_the_role_and_mod_jk_agree_on_the_worker_of_every_path(local_apache: Any
     for site, path in itertools.product(
         parse_balancer(local_apache.cluster).sites, ["/a", "/a/b", "/a/bc", "/a/b/c.jsp", "/a/c.jsp"]
     ):
-        assert local_apache.get(path, site.host.names[0]).split()[0] == (
-            mounts.find_worker(site.rules, path) or "404"
-        ), (
+        assert local_apache.get(path, site.host.names[0]).split()[0] == (find_worker(site.rules, path) or "404"), (
             site.rules,
             path,
         )

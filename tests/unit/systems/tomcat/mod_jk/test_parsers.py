@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 from module_utils.systems.tomcat.config.lines import split_text
-from module_utils.systems.tomcat.config.mod_jk.mounts import find_worker
+from module_utils.systems.tomcat.config.mod_jk.parser import find_worker
 from module_utils.systems.tomcat.config.mod_jk.workers_parser import parse_workers
 from module_utils.systems.tomcat.read import status
 from tomcat_cluster import make_application, parse_balancer

@@ -12,6 +12,8 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal, Optional, TypedDict
 
+from .steps import NodeReport
+
 Step = Literal[
     "check_heartbeat",
     "check_maintenance",
@@ -35,22 +37,6 @@ FIRST_STEPS: Mapping[str, Step] = {
     "finish": "check_finish",
 }
 _STOP_BY_HAND = "systemctl disable --now pacemaker corosync-qdevice corosync"
-
-
-class NodeReport(TypedDict):
-    """A node after a step."""
-
-    #: heartbeat, pacemaker, corosync -> ActiveState
-    units: dict[str, str]
-    has_files: bool
-    #: the addresses of the resources that it has, and the directories of the resources that are mounted
-    addresses: list[str]
-    mounts: list[str]
-    #: the problems of the cluster; read only in the steps that check it
-    problems: list[str]
-    is_in_maintenance: bool
-    #: why the step has failed here, or ''
-    error: str
 
 
 class Decision(TypedDict):

@@ -8,6 +8,7 @@ import contextlib
 import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from typing import TypedDict
 
 from .....host import inspection, network, systemd
 from .....host.process import HostError
@@ -17,7 +18,6 @@ from ...config.layout import Layout
 from ...config.nodes import build_expectation
 from ...read.cli import Cli
 from ...read.state import Query, read_state
-from .plan import NodeReport
 
 #: The client of a quorum device would start corosync again, also at the next boot.
 _CLUSTER_SERVICES = ("pacemaker", "qdevice", "corosync")
@@ -29,6 +29,22 @@ _TOLERATED: Mapping[str, Sequence[str]] = {
     "check_healthy": ("probes", "corosync", "device", "takeover"),
     "check_finish": (),
 }
+
+
+class NodeReport(TypedDict):
+    """A node after a step."""
+
+    #: heartbeat, pacemaker, corosync -> ActiveState
+    units: dict[str, str]
+    has_files: bool
+    #: the addresses of the resources that it has, and the directories of the resources that are mounted
+    addresses: list[str]
+    mounts: list[str]
+    #: the problems of the cluster; read only in the steps that check it
+    problems: list[str]
+    is_in_maintenance: bool
+    #: why the step has failed here, or ''
+    error: str
 
 
 @dataclass(frozen=True)

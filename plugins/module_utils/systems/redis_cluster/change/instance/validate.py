@@ -24,10 +24,10 @@ from ...read.local import LocalInstance, WrongPassword, create_reader, load_rend
 from ...read.resp import CommandError, Unreachable
 from ...types import InstanceConfig, InstanceData, InstanceValidation, NodeConfig, TlsSwitch
 from .. import refusals
-from ..check import check_instance, format_errors
 from ..effects import describe_change
 from ..planned import describe_rendered
 from . import compare
+from .check import check_instance, format_errors
 from .data import read_running_data, read_stopped_data
 from .formats import read_data_format
 from .sandbox import ConfigRejected, run_test_server

@@ -17,7 +17,7 @@ from .....host.process import HostError, Run, poll
 from .....host.process_unit import attach_process
 from .....host.systemd import ADMIN_DIR, systemctl
 from .....uninstall.record import record_predecessors
-from ...config.catalina.instances import format_unit, is_found_unit
+from ...config.catalina.names import format_unit, is_found_unit
 from ...config.catalina.types import RESTART_MARK, CopyCheck, InstanceState, Membership, Peer, Restart, TomcatConfig
 from ...config.file_set import write_path
 from ...read import membership

@@ -121,22 +121,7 @@ def check_unique_instances(instances: Sequence[TomcatInstance]) -> None:
                 raise ValidationError(f"{owners[what]} and {instance['id']} both have {what}. Give each its own")
 
 
-def is_absent(instance_id: str, absent: Sequence[str]) -> bool:
-    """Return whether an instance or its host is among ``absent``, which is in lower case."""
-    return instance_id.lower() in absent or instance_id.partition("/")[0].lower() in absent
-
-
 def compute_unique_id(route: str) -> str:
     """Return the ``uniqueId`` of a static member: 16 signed bytes in braces."""
     digest = hashlib.md5(f"steadfast/{route}".encode(), usedforsecurity=False).digest()
     return "{" + ",".join(str(byte - 256 if byte > 127 else byte) for byte in digest) + "}"
-
-
-def is_found_unit(instance_name: str) -> bool:
-    """Return whether an instance is one that the role has not made. Its name is that of its unit."""
-    return instance_name.endswith(".service")
-
-
-def format_unit(service_name: str, instance_name: str) -> str:
-    """Return the name of the unit of an instance."""
-    return instance_name if is_found_unit(instance_name) else f"{service_name}@{instance_name}.service"

@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 
 from .....pipeline.errors import ValidationError, suggest
+from .types import SEND_FLAGS
 
 
 def _split_words(text: str) -> frozenset[str]:
@@ -135,18 +136,6 @@ MANAGED: Mapping[str, str] = {
     "protocol": "",
     "className": "",
     "name": "",
-}
-
-
-#: The bits of channelSendOptions. Source: Channel.SEND_OPTIONS_* of Tomcat.
-SEND_FLAGS: Mapping[str, int] = {
-    "byte_message": 1,
-    "use_ack": 2,
-    "synchronized_ack": 4,
-    "asynchronous": 8,
-    "secure": 16,
-    "udp": 32,
-    "multicast": 64,
 }
 
 

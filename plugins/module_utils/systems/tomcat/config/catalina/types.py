@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Literal, Optional, TypedDict, Union
 
 from .....host.files import FileEntry
@@ -24,6 +25,16 @@ ARCHIVES = f"*-{'[0-9a-f]' * 16}.war*"
 
 #: XML attribute -> its value, as the user writes it
 Attributes = dict[str, Union[str, int, float, bool, None]]
+#: The bits of channelSendOptions. Source: Channel.SEND_OPTIONS_* of Tomcat.
+SEND_FLAGS: Mapping[str, int] = {
+    "byte_message": 1,
+    "use_ack": 2,
+    "synchronized_ack": 4,
+    "asynchronous": 8,
+    "secure": 16,
+    "udp": 32,
+    "multicast": 64,
+}
 
 
 class Source(TypedDict, total=False):

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from fnmatch import fnmatchcase
 
 from .....pipeline.errors import ValidationError, suggest
+from .parser import expand_pattern, find_worker
 from .types import Backend, Mount, Rules, Workers
 from .workers import find_free_name, list_members
 
@@ -26,11 +27,6 @@ def parse_mount(where: str, entry: object) -> Mount:
     if not match:
         raise ValidationError(f"{where}: expected a path that begins with /, and at most one worker. Found {entry!r}")
     return Mount(path=("!" if match[1] or match[2] else "") + match[3], worker=match[4] or "")
-
-
-def expand_pattern(path: str) -> list[str]:
-    """Return the patterns of a rule: ``/shop|/*`` means ``/shop`` and ``/shop/*``."""
-    return list(dict.fromkeys([path.partition("|")[0], path.replace("|", "", 1)]))
 
 
 def build_rules(where: str, mounts: Iterable[Mount], balancer: str) -> Rules:
@@ -61,15 +57,6 @@ def is_useless_exception(rules: Rules, pattern: str) -> bool:
 def _get_prefix(pattern: str) -> str:
     """Return the part of a pattern before its first wildcard."""
     return re.split(r"[*?]", pattern)[0]
-
-
-def find_worker(rules: Rules, page: str) -> str:
-    """Return the worker that gets a page, or '' if Apache serves it."""
-    path = re.split(r"[?;]", page)[0]
-    matching = [pattern for pattern in rules if fnmatchcase(path, pattern.lstrip("!").replace("[", "[[]"))]
-    mounts = [pattern for pattern in matching if not pattern.startswith("!")]
-    worker = rules[max(mounts, key=lambda pattern: (pattern.count("/"), len(pattern)))] if mounts else ""
-    return "" if any(rules[pattern] in ("*", worker) for pattern in matching if pattern not in mounts) else worker
 
 
 def route_by_application(rules: Rules, workers: Workers, backends: Sequence[Backend]) -> Rules:

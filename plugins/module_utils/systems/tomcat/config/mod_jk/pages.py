@@ -9,8 +9,7 @@ from collections.abc import Collection, Mapping, Sequence
 from fnmatch import fnmatchcase
 
 from .....pipeline.errors import ValidationError
-from .mounts import find_worker
-from .parser import ParsedBalancer, ParsedSite
+from .parser import ParsedBalancer, ParsedSite, find_worker
 from .types import Backend, Page, VerifyPage, WorkerUse
 
 

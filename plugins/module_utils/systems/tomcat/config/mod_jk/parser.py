@@ -4,15 +4,16 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from fnmatch import fnmatchcase
 from typing import NamedTuple, Optional
 
 from ..lines import Line, Remarks, read_lines, split_rendered
 from ..ports import format_endpoint, to_local_address
 from .apache_parser import Scope, VirtualHost, parse_apache
 from .layout import get_workers_file
-from .mounts import expand_pattern
 from .schema import split_list
 from .types import BalancerFiles, Layout, Rules
 from .workers_parser import WorkersFile, parse_workers
@@ -159,3 +160,17 @@ def _find_status_worker(sites: Iterable[ParsedSite], workers: WorkersFile) -> tu
                 endpoint = format_endpoint(to_local_address(site.host.address), site.host.port)
                 return site, f"http://{endpoint}{mount.pattern.rstrip('*')}"
     return None, ""
+
+
+def expand_pattern(path: str) -> list[str]:
+    """Return the patterns of a rule: ``/shop|/*`` means ``/shop`` and ``/shop/*``."""
+    return list(dict.fromkeys([path.partition("|")[0], path.replace("|", "", 1)]))
+
+
+def find_worker(rules: Rules, page: str) -> str:
+    """Return the worker that gets a page, or '' if Apache serves it."""
+    path = re.split(r"[?;]", page)[0]
+    matching = [pattern for pattern in rules if fnmatchcase(path, pattern.lstrip("!").replace("[", "[[]"))]
+    mounts = [pattern for pattern in matching if not pattern.startswith("!")]
+    worker = rules[max(mounts, key=lambda pattern: (pattern.count("/"), len(pattern)))] if mounts else ""
+    return "" if any(rules[pattern] in ("*", worker) for pattern in matching if pattern not in mounts) else worker
