@@ -7,18 +7,14 @@ Imports inside functions and under TYPE_CHECKING count too.
 
 from __future__ import annotations
 
-import ast
 import json
 import subprocess
 import sys
-from collections.abc import Iterator
 from graphlib import CycleError, TopologicalSorter
 from pathlib import Path
 
 import pytest
-
-#: file -> the files that it imports, all relative to one package
-Graph = dict[Path, set[Path]]
+from import_graph import Graph, build_graph
 
 #: each package of the daemon, and the others that it may import
 MAY_IMPORT: dict[str, set[str]] = {
@@ -69,28 +65,6 @@ init_plugin_loader([sys.argv[1]])
 assert filter_loader.get("steadfast.ha.node_own_addresses") is not None
 print(json.dumps(sorted(name for name in sys.modules if name.startswith("ansible_collections.steadfast.ha.plugins"))))
 """
-
-
-def list_imports(package: Path, path: Path) -> Iterator[Path]:
-    """Yield the files of the package that this file imports."""
-    parents = (package.name, *path.relative_to(package).parent.parts)
-    for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
-        if isinstance(node, ast.Import):
-            names = [alias.name for alias in node.names]
-        elif isinstance(node, ast.ImportFrom):
-            base = parents[: len(parents) + 1 - node.level] if node.level else ()
-            names = [".".join((*base, *filter(None, [node.module]), alias.name)) for alias in node.names]
-        else:
-            continue
-        for name in names:
-            top, *parts = name.removeprefix("ansible_collections.steadfast.ha.").split(".")
-            # The last part is a module, or a name in a module.
-            candidates = [Path("/".join(parts) + ".py"), Path("/".join(parts[:-1]) + ".py")]
-            yield from (file for file in candidates if top == package.name and (package / file).is_file())
-
-
-def build_graph(package: Path) -> Graph:
-    return {path.relative_to(package): set(list_imports(package, path)) for path in package.rglob("*.py")}
 
 
 def find_cycle(graph: Graph) -> list[Path]:

@@ -1,0 +1,93 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A module carries only code that runs on a node.
+
+Ansible packs each file that a module imports, also inside a function or under TYPE_CHECKING, and the node compiles all
+of them at each call. If this test fails, move the name that the module needs out of the controller's file.
+"""
+
+from __future__ import annotations
+
+from fnmatch import fnmatch
+from pathlib import Path
+
+from import_graph import Graph, build_graph
+
+#: Patterns in module_utils; ``*`` also matches ``/``.
+CONTROLLER_ONLY = (
+    "catalogue/rules/clients.py",
+    "catalogue/rules/machines.py",
+    "catalogue/rules/members.py",
+    "catalogue/rules/standbys.py",
+    "catalogue/rules/vips.py",
+    "checkup/report.py",
+    "drill/analysis/*",
+    "drill/engine/*",
+    "drill/report/*",
+    "drill/profile.py",
+    "pipeline/system.py",
+    "pipeline/plan.py",
+    "pipeline/inventory/*",
+    "pipeline/operations/*",
+    "pipeline/planning/*",
+    "pipeline/render/*",
+    "pipeline/variables/*",
+    "systems/*/system.py",
+    "systems/*/params.py",
+    "systems/*/values.py",
+    "systems/*/render.py",
+    "systems/*/plan.py",
+    "systems/*/adopt/*",
+    "systems/*/read/cluster.py",
+    "systems/*/change/check.py",
+    "systems/*/change/gates.py",
+    "systems/*/verbs/plans.py",
+    "systems/*/verbs/drill.py",
+    "systems/*/verbs/uninstall.py",
+    "systems/*/rules/catalogue.py",
+)
+#: A pattern -> the files of the controller that it may import, with their own imports. A node runs them, too.
+EXCEPTIONS = {
+    # The CIB is composed on a node, where the running one is. Its variables are checked on the way.
+    "systems/pacemaker/config/cib/*": "pipeline/variables/*",
+    # The node applies rules: the CIB has secrets, and a rolling change waits until the node has no problems.
+    "systems/pacemaker/*": "systems/pacemaker/rules/catalogue.py",
+    "systems/redis_cluster/read/state.py": "systems/redis_cluster/rules/catalogue.py",
+    "systems/redis_cluster/rules/views.py": "catalogue/rules/members.py",
+}
+# EXEMPT: the role node has not been divided yet.
+EXEMPT = ("modules/node_info.py", "modules/node_step.py", "modules/node_apply.py", "module_utils/node/*")
+
+
+def is_controller_only(path: Path) -> bool:
+    return any(fnmatch(str(path), f"module_utils/{pattern}") for pattern in CONTROLLER_ONLY)
+
+
+def is_exception(path: Path, target: Path) -> bool:
+    return any(
+        fnmatch(str(path), f"module_utils/{importer}") and fnmatch(str(target), f"module_utils/{imported}")
+        for importer, imported in EXCEPTIONS.items()
+    )
+
+
+def find_controller_imports(graph: Graph) -> list[str]:
+    """Return each import by which the payload of a module reaches the controller's code."""
+    imports = []
+    carried = [path for path in graph if path.parts[0] == "modules"]
+    for path in carried:
+        if any(fnmatch(str(path), pattern) for pattern in EXEMPT):
+            continue
+        for target in graph[path]:
+            if is_controller_only(target):
+                if not is_exception(path, target):
+                    imports.append(f"{path} imports {target}")
+            elif target not in carried:
+                carried.append(target)
+    return sorted(imports)
+
+
+def test_no_module_carries_code_of_the_controller(project: Path) -> None:
+    graph = build_graph(project / "plugins")
+    files = [str(path) for path in graph]
+    assert [name for name in CONTROLLER_ONLY if not any(fnmatch(file, f"module_utils/{name}") for file in files)] == []
+    assert find_controller_imports(graph) == []
