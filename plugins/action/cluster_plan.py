@@ -19,9 +19,9 @@ from ..module_utils.pipeline.inventory.members import check_all_present
 from ..module_utils.pipeline.plan import Plan
 from ..module_utils.pipeline.planning.assessment import decide_plan
 from ..module_utils.pipeline.planning.baseline import HEALTHY
-from ..module_utils.pipeline.planning.policy import Verdict, list_warnings
-from ..module_utils.pipeline.planning.refusal import RefusalError, format_refusal
-from ..module_utils.pipeline.render.templates import mask_secrets
+from ..module_utils.pipeline.planning.policy import list_warnings
+from ..module_utils.pipeline.refusal import RefusalError, Verdict, format_refusal
+from ..module_utils.pipeline.rendered_files import mask_secrets
 from ..module_utils.pipeline.types import AnyCluster
 from ..plugin_utils.runtime.local_files import check_local_files
 from ..plugin_utils.steps.checks import read_validations

@@ -15,7 +15,7 @@ from ..module_utils.node.host_firewall import MANAGERS
 from ..module_utils.node.params import PlayInput
 from ..module_utils.node.scope import SETTINGS
 from ..module_utils.pipeline.errors import ValidationError, raise_errors
-from ..module_utils.pipeline.planning.refusal import list_messages
+from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.types import Arguments, HostInput, Variables
 from ..module_utils.pipeline.variables.options import Option
 from ..module_utils.pipeline.variables.other_roles import find_other_variables

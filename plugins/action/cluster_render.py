@@ -17,8 +17,9 @@ from ..module_utils.catalogue.facts import Machine
 from ..module_utils.catalogue.machine import build_query
 from ..module_utils.host.systemd import UnitReport
 from ..module_utils.pipeline.errors import ValidationError
-from ..module_utils.pipeline.planning.refusal import list_messages
-from ..module_utils.pipeline.render.templates import RenderedFile, mask_diff, mask_secrets
+from ..module_utils.pipeline.refusal import list_messages
+from ..module_utils.pipeline.render.templates import mask_diff
+from ..module_utils.pipeline.rendered_files import RenderedFile, mask_secrets
 from ..module_utils.pipeline.types import CommonState, CommonValidation, Host
 from ..module_utils.trust.files import format_refusal
 from ..plugin_utils.steps import prerequisites

@@ -9,7 +9,7 @@ import dataclasses
 from ..module_utils.node import values
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.operations.verbs import check_node
-from ..module_utils.pipeline.planning.refusal import list_messages
+from ..module_utils.pipeline.refusal import list_messages
 from ..plugin_utils.steps.cluster import check_acceptance, collect_cluster, read_inventory
 from ..plugin_utils.steps.lock import find_lock_error
 from ..plugin_utils.steps.prerequisites import collect_nodes

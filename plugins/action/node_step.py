@@ -16,7 +16,7 @@ from ..module_utils.node.change import RECORD
 from ..module_utils.node.values import compute_values
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.inventory.clusters import ROLES, list_members
-from ..module_utils.pipeline.planning.refusal import list_messages
+from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.types import Arguments
 from ..module_utils.pipeline.variables.options import Option
 from ..plugin_utils.runtime.inventory import open_inventory

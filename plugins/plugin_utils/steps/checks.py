@@ -10,7 +10,7 @@ from ansible.errors import AnsibleActionFail
 
 from ...module_utils.host.availability import Availability, PackageRequest
 from ...module_utils.pipeline.errors import group_by_message
-from ...module_utils.pipeline.render.templates import mask_secrets
+from ...module_utils.pipeline.rendered_files import mask_secrets
 from ...module_utils.pipeline.types import AnyCluster, CommonValidation, Prerequisite
 from ..runtime.no_log import Result
 from ..variables.resolve import to_builtin

@@ -18,7 +18,7 @@ from ...module_utils.pipeline.inventory.clusters import list_clusters
 from ...module_utils.pipeline.operations.maintenance import Members
 from ...module_utils.pipeline.plan import Plan, Step, format_steps, merge_steps
 from ...module_utils.pipeline.planning.policy import judge_plan, list_warnings
-from ...module_utils.pipeline.planning.refusal import RefusalError, format_refusal
+from ...module_utils.pipeline.refusal import RefusalError, format_refusal
 from ...module_utils.pipeline.render.diffs import format_diffs
 from ..runtime.ansible_internals import list_extra_names
 from ..runtime.inventory import open_inventory

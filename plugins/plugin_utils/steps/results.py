@@ -17,7 +17,7 @@ from ...module_utils.node import types as node_types
 from ...module_utils.pipeline.inventory.scopes import Membership
 from ...module_utils.pipeline.operations.verbs import VerbResult
 from ...module_utils.pipeline.planning.baseline import Baseline
-from ...module_utils.pipeline.render.templates import RenderedFile
+from ...module_utils.pipeline.rendered_files import RenderedFile
 from ...module_utils.pipeline.types import Arguments, CommonValidation, Variables
 from ..runtime.ansible_internals import get_raw_variables
 

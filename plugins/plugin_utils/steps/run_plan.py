@@ -15,7 +15,7 @@ from ...module_utils.pipeline.planning.assessment import Decision
 from ...module_utils.pipeline.planning.baseline import HEALTHY, Baseline, take_baseline
 from ...module_utils.pipeline.planning.vips import qualify_summary
 from ...module_utils.pipeline.render.diffs import format_diffs
-from ...module_utils.pipeline.render.templates import mask_secrets
+from ...module_utils.pipeline.rendered_files import mask_secrets
 from ...module_utils.pipeline.types import AnyCluster
 from ..runtime.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, print_section
 from .footprints import list_footprints

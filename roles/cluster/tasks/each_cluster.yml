@@ -11,11 +11,12 @@
   run_once: true
 
 - name: Work on one cluster after the other
-  ansible.builtin.include_tasks: >-
-    {{ '../../cluster/tasks/refuse.yml' if __cluster_stage.error
-       else '../../cluster/tasks/compare.yml' if __cluster_stage.others
-       else 'check_cluster.yml' if __cluster_stage.is_verifying
-       else cluster_file }}
+  ansible.builtin.include_tasks:
+    file: >-
+      {{ '../../cluster/tasks/refuse.yml' if __cluster_stage.error
+         else '../../cluster/tasks/compare.yml' if __cluster_stage.others
+         else 'check_cluster.yml' if __cluster_stage.is_verifying
+         else cluster_file }}
   loop: "{{ __cluster_scopes.stages | selectattr('hosts', 'contains', inventory_hostname) | list }}"
   loop_control:
     loop_var: __cluster_stage

@@ -19,7 +19,8 @@
   run_once: true
 
 - name: Repeat the health check, or fail
-  ansible.builtin.include_tasks: ../../cluster/tasks/{{ 'health.yml' if __cluster_health.verdict == 'again' else 'fail.yml' }}
+  ansible.builtin.include_tasks:
+    file: ../../cluster/tasks/{{ 'health.yml' if __cluster_health.verdict == 'again' else 'fail.yml' }}
   when: __cluster_health.verdict in ['again', 'unhealthy']
   vars:
     cluster_error: "{{ __cluster_health.msg }}"

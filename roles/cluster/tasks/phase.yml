@@ -9,7 +9,8 @@
   any_errors_fatal: true
   block:
     - name: Run the tasks of the verb
-      ansible.builtin.include_tasks: "{{ '../../cluster/tasks/uninstall.yml' if __cluster_verb == 'uninstall' else 'operate.yml' }}"
+      ansible.builtin.include_tasks:
+        file: "{{ '../../cluster/tasks/uninstall.yml' if __cluster_verb == 'uninstall' else 'operate.yml' }}"
       when: __cluster_plan.changes
 
     - name: Check that clients are served

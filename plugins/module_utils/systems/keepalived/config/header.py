@@ -9,12 +9,14 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from ....pipeline.render.templates import format_mark
+from ....pipeline.rendered_files import format_mark
 
 #: In place of the shared hash, for a user's template: the role cannot tell which of its lines may differ between nodes.
 OWN_TEMPLATE = "unknown"
 
 _HEADER = re.compile(r"(?m)^# shared configuration (\w+)\n# members (.*)\n# checksum of the lines below (\w+)\n")
+#: Keywords that are not in the shared hash: they differ between nodes, or they are secret.
+NOT_SHARED = ("router_id", "state", "interface", "priority", "unicast_src_ip", "unicast_peer", "auth_pass")
 
 
 @dataclass(frozen=True)
