@@ -117,7 +117,7 @@ class NotChecked:
     host: str = ""
     #: whether it is therefore unknown if clients are served. Then ``SYSTEM_verify`` fails.
     hides_service: bool = False
-    #: whether many sound clusters have it. A run then names only the rule.
+    #: whether many sound clusters have it. Then a run does not warn of it, even if it changes the files.
     is_usual: bool = False
     #: '' if it concerns several rules
     rule: str = ""

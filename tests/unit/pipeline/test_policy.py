@@ -14,7 +14,9 @@ from module_utils.catalogue.finding import Finding, NotChecked, Value
 from module_utils.catalogue.output import format_findings, format_values
 from module_utils.catalogue.rule import Gate, Results
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.planning.policy import judge_health, judge_plan, list_warnings
+from module_utils.pipeline.plan import Plan, Step
+from module_utils.pipeline.planning.assessment import Decision
+from module_utils.pipeline.planning.policy import Verdict, judge_health, judge_plan, list_notes, list_warnings
 from module_utils.pipeline.planning.refusal import RefusalError, format_refusal
 from module_utils.pipeline.variables.acceptance import (
     check_names,
@@ -67,7 +69,8 @@ def test_a_name_accepts_only_its_finding(names: list[str], is_accepted: bool) ->
     results = build_results(build_finding(), other)
     for verdict in (judge_plan(results, Results(), [], Acceptance(names)), judge_health(results, Acceptance(names))):
         assert (len(verdict.accepted), other in verdict.errors) == (is_accepted, True)
-        assert ("Accepted by ha_accept: open-port:tcp/1" in list_warnings(verdict)) == is_accepted
+        assert list_warnings(verdict) == []
+        assert list_notes(verdict) == ["Accepted by ha_accept: n1: it is so [high: open-port:tcp/1]"] * is_accepted
 
 
 @pytest.mark.parametrize("is_extra", [False, True])
@@ -92,13 +95,29 @@ def test_verify_fails_on_a_high_finding_about_service_or_failover(fields: Any, f
     assert (len(verdict.errors), len(verdict.warnings)) == (fails, not fails)
 
 
-def test_advice_and_usual_gaps_share_one_warning() -> None:
-    results = build_results(build_finding("a", level="advice"), build_finding("b", level="advice"))
-    results.not_checked = [NotChecked("hidden", is_usual=True, rule="c"), NotChecked("no openssl", "n1", rule="d")]
-    assert list_warnings(judge_health(results, Acceptance())) == [
-        "n1: not checked: no openssl [d]",
-        "Advice: a, b. Not checked: c. See steadfast.ha.checkup",
+def test_verify_warns_of_risks_and_notes_the_rest_with_its_reason() -> None:
+    results = build_results(build_finding("a", "", level="advice"), build_finding("b", "", level="medium"))
+    results.not_checked = [
+        NotChecked("hidden", is_usual=True, rule="c"),
+        NotChecked("no openssl", "n1", rule="d"),
+        NotChecked("no port", hides_service=True, rule="e"),
     ]
+    verdict = judge_health(results, Acceptance())
+    assert list_warnings(verdict) == ["n1: it is so [medium: b]", "not checked: no port [e]"]
+    assert list_notes(verdict) == [
+        "n1: it is so [advice: a]",
+        "not checked: hidden [c]",
+        "n1: not checked: no openssl [d]",
+    ]
+
+
+@pytest.mark.parametrize("is_changing", [False, True])
+def test_a_plan_warns_of_a_gap_only_if_it_concerns_the_change_or_the_clients(is_changing: bool) -> None:
+    planned = Results(not_checked=[NotChecked("new file"), NotChecked("usual", is_usual=True)])
+    running = Results(not_checked=[NotChecked("runtime"), NotChecked("clients", hides_service=True)])
+    plan = Plan(steps=[Step("n1", "reload", "a change")] * is_changing)
+    decision = Decision(plan, judge_plan(planned, running, [], Acceptance()), Verdict())
+    assert decision.list_warnings() == ["not checked: new file"] * is_changing + ["not checked: clients"]
 
 
 @pytest.mark.parametrize("subject", ["db1:7000", "a b", "it's,here"])

@@ -39,7 +39,8 @@ class Decision:
     def list_warnings(self) -> list[str]:
         """Return the warnings of the rules. What makes the cluster unhealthy now is shown with the plan instead."""
         others = [finding for finding in self.verdict.warnings if finding not in self.health.errors]
-        return list_warnings(replace(self.verdict, warnings=others))
+        gaps = self.verdict.not_checked_in_change if self.plan.steps else []
+        return list_warnings(replace(self.verdict, warnings=others, not_checked_in_change=gaps))
 
 
 def collect_facts(

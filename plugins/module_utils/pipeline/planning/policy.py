@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
 
 from ...catalogue.acceptance import Acceptance
 from ...catalogue.finding import Finding, NotChecked
@@ -23,6 +23,8 @@ class Verdict:
     #: those that ``ha_accept`` names
     accepted: list[Finding] = field(default_factory=list)
     not_checked: list[NotChecked] = field(default_factory=list)
+    #: those of ``not_checked`` that are about the rendered files, and not usual
+    not_checked_in_change: list[NotChecked] = field(default_factory=list)
 
     @property
     def findings(self) -> list[Finding]:
@@ -51,6 +53,7 @@ def judge_plan(planned: Results, running: Results, gates: Sequence[Finding], acc
         if finding.rule not in planned.applied:
             _add(verdict, finding, acceptance, is_error=False)
     verdict.not_checked += planned.not_checked
+    verdict.not_checked_in_change += [gap for gap in planned.not_checked if not gap.is_usual]
     verdict.not_checked += [gap for gap in running.not_checked if gap.rule not in planned.applied]
     return verdict
 
@@ -69,17 +72,17 @@ def judge_health(results: Results, acceptance: Acceptance) -> Verdict:
 
 
 def list_warnings(verdict: Verdict) -> list[str]:
-    """Return the messages for all but the errors. Advice, and gaps that are usual, share one with only their names."""
-    messages = format_findings(finding for finding in verdict.warnings if finding.level != "advice")
-    messages += format_not_checked(gap for gap in verdict.not_checked if not gap.is_usual)
-    if accepted := _join_names(finding.name for finding in verdict.accepted):
-        messages.append(f"Accepted by ha_accept: {accepted}")
-    advice = _join_names(finding.rule for finding in verdict.warnings if finding.level == "advice")
-    gaps = _join_names(gap.rule for gap in verdict.not_checked if gap.is_usual)
-    if advice or gaps:
-        parts = [advice and f"Advice: {advice}", gaps and f"Not checked: {gaps}", "See steadfast.ha.checkup"]
-        messages.append(". ".join(filter(None, parts)))
-    return messages
+    """Return what a run warns of: risks that are not accepted, and what is unknown about the change or the clients."""
+    risks = format_findings(finding for finding in verdict.warnings if finding.level != "advice")
+    return risks + format_not_checked([*verdict.not_checked_in_change, *verdict.unverified])
+
+
+def list_notes(verdict: Verdict) -> list[str]:
+    """Return what verify prints as plain text: all that is neither an error nor a warning."""
+    advice = format_findings(finding for finding in verdict.warnings if finding.level == "advice")
+    gaps = format_not_checked(gap for gap in verdict.not_checked if not gap.hides_service)
+    accepted = format_findings(replace(finding, remedy="", command="") for finding in verdict.accepted)
+    return [*advice, *gaps, *(f"Accepted by ha_accept: {message}" for message in accepted)]
 
 
 def _is_refused(finding: Finding, is_new: bool) -> bool:
@@ -98,7 +101,3 @@ def _add(verdict: Verdict, finding: Finding, acceptance: Acceptance, *, is_error
         verdict.errors.append(finding)
     else:
         verdict.warnings.append(finding)
-
-
-def _join_names(names: Iterable[str]) -> str:
-    return ", ".join(dict.fromkeys(names))
