@@ -8,11 +8,18 @@ Each system says in its ``rules/exposure.py`` which of its ports have no login. 
 from __future__ import annotations
 
 import ipaddress
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import TypedDict
 
-CLOSE_PORT = "Let only the members reach it, with your firewall or with node_manage_firewall: true"
+from .remedy import ValueAdvice
+
+CLOSE_PORT = ValueAdvice(
+    "Let only the members reach it, with your firewall or with node_manage_firewall: true",
+    "node_manage_firewall",
+    value=True,
+    instead="Run the role. If this stays, look for an opening of this port to all hosts: nft list ruleset",
+)
 
 
 class Exposure(TypedDict):
@@ -35,6 +42,7 @@ class Danger:
     consequence: str
     remedy: str
     source: str
+    advises: Sequence[ValueAdvice] = (CLOSE_PORT,)
 
     def expose(self, port: str, addresses: Iterable[str]) -> list[Exposure]:
         """Return the exposure of a port that is bound to these addresses; none if all are loopback."""
@@ -47,7 +55,7 @@ QNETD = Danger(
     "qnetd-open",
     "Any host can reach the quorum device",
     "Unless qnetd runs with '-s req', a stranger needs no certificate to pose as a node, and can disturb the vote",
-    f"{CLOSE_PORT} for the host of qnetd",
+    f"{CLOSE_PORT.text}. Do that on the host of qnetd",
     "corosync-qnetd(8)",
 )
 

@@ -10,6 +10,7 @@ from typing import Generic, Optional
 
 from .facts import Facts, FilesT, Part, RuntimeT
 from .finding import Finding, Level, NotChecked, Outcome, Refusal, Stake
+from .remedy import ValueAdvice
 
 
 @dataclass(frozen=True)
@@ -34,6 +35,8 @@ class Rule(Generic[FilesT, RuntimeT]):
     refusal: Refusal = "new-high"
     #: whether a failover during the reading can make it fire. Then a check-up reads the nodes a second time.
     is_transient: bool = False
+    #: the values that its remedy advises, or that of one of its findings
+    advises: Sequence[ValueAdvice] = ()
 
     def complete(self, finding: Finding) -> Finding:
         """Return a finding with the values of this rule where it has none of its own."""
@@ -57,6 +60,7 @@ class Gate:
     consequence: str
     #: consent if data is lost or a service ends; new if the test may be wrong; always if there is no way around it
     refusal: Refusal = "consent"
+    advises: Sequence[ValueAdvice] = ()
 
     def refuse(self, host: str, text: str, remedy: str, *, subject: str = "", location: str = "") -> Finding:
         """Return the finding for ``Plan.findings``. ``remedy`` is the way that needs no ``ha_accept``."""

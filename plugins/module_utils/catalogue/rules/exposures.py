@@ -33,6 +33,7 @@ def build_rule(danger: Danger, check: Callable[[Facts[FilesT, RuntimeT]], Iterab
         consequence=danger.consequence,
         remedy=danger.remedy,
         source=danger.source,
+        advises=danger.advises,
     )
 
 

@@ -12,9 +12,22 @@ from ...host.certificates import WARNING_DAYS
 from ..differences import find_differences, list_equal
 from ..finding import Finding, NotChecked, Outcome, Value
 from ..peers import is_loopback
+from ..remedy import ValueAdvice
 from ..rule import Rule
 from .members import AnyFacts
 
+_STAGGER_UPDATES = ValueAdvice(
+    "Give each member its own hour: run the role node with node_stagger_updates: true",
+    "node_stagger_updates",
+    value=True,
+    instead="Run the role node, which applies it. If this stays, check node_update_hour",
+)
+_OPEN_PORT = ValueAdvice(
+    "Open the port for the other members, yourself or with node_manage_firewall: true",
+    "node_manage_firewall",
+    value=True,
+    instead="Run the role. If this stays, open the port in the firewall rules that are your own",
+)
 _CLOCK_TOLERANCE_S = 2.0
 
 
@@ -155,7 +168,8 @@ SIMULTANEOUS_UPDATES: Rule[Any, Any] = Rule(
     check=_check_updates,
     title="Members install updates in the same hour",
     consequence="They may all restart together",
-    remedy="Give each member its own hour: set node_stagger_updates to true",
+    remedy=_STAGGER_UPDATES.text,
+    advises=[_STAGGER_UPDATES],
     source="github.com/mvo5/unattended-upgrades/issues/283",
 )
 
@@ -192,7 +206,8 @@ RULES: Sequence[Rule[Any, Any]] = (
         check=_check_firewalls,
         title="A firewall keeps the other members out",
         consequence="Members do not hear each other. Then two serve at once, or none has a majority",
-        remedy="Open the port for the other members, yourself or with node_manage_firewall: true",
+        remedy=_OPEN_PORT.text,
+        advises=[_OPEN_PORT],
         source="github.com/acassen/keepalived/issues/821",
     ),
     Rule(

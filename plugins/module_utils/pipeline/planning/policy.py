@@ -10,7 +10,9 @@ from dataclasses import dataclass, field, replace
 from ...catalogue.acceptance import Acceptance
 from ...catalogue.finding import Finding, NotChecked
 from ...catalogue.output import format_findings, format_not_checked
+from ...catalogue.remedy import Variables, fit_remedy
 from ...catalogue.rule import Results
+from ..system import AnySystem
 
 
 @dataclass
@@ -69,6 +71,14 @@ def judge_health(results: Results, acceptance: Acceptance) -> Verdict:
         else:
             verdict.warnings.append(finding)
     return verdict
+
+
+def fit_remedies(system: AnySystem, verdict: Verdict, variables: Variables) -> Verdict:
+    """Return the verdict with remedies that advise no value which the inventory has already."""
+    advises = {rule.name: rule.advises for rule in system.rules} | {gate.name: gate.advises for gate in system.gates}
+    errors = [fit_remedy(finding, advises.get(finding.rule, ()), variables) for finding in verdict.errors]
+    warnings = [fit_remedy(finding, advises.get(finding.rule, ()), variables) for finding in verdict.warnings]
+    return replace(verdict, errors=errors, warnings=warnings)
 
 
 def list_warnings(verdict: Verdict) -> list[str]:

@@ -108,7 +108,7 @@ class Params(CommonParams, ServiceOptions):
     config_dir: str
     data_dir: list[str]
     replace_config: bool
-    #: ports and ranges that the role node opens; None if it does not manage the firewall
+    #: ports and ranges that the role opens; None if it does not manage the firewall
     open_ports: Optional[list[str]]
 
 

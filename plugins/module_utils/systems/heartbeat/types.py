@@ -45,7 +45,7 @@ class Params(CommonParams):
     vips: list[str]
     #: the names of its services, without arguments
     services: list[str]
-    #: the UDP ports that the role node opens; None if it does not manage the firewall
+    #: the UDP ports that the role opens; None if it does not manage the firewall
     open_ports: Optional[list[str]]
     key: str
     #: the signing key in the node's authkeys, or ''

@@ -77,7 +77,7 @@ class Params(VariableParams):
     current_authkey: str
     #: the names of the secrets that this run replaces
     rotates: list[str]
-    #: protocol -> the ranges of ports, [first, last], that the role node opens; None if it does not manage the firewall
+    #: protocol -> the ranges of ports, [first, last], that the role opens; None if it does not manage the firewall
     open_ports: Optional[dict[str, list[list[int]]]]
     #: the kinds of findings that verify only warns of
     tolerates: list[str]

@@ -114,7 +114,7 @@ def check_unit(config: Config) -> list[str]:
 
 
 def check_firewall(config: Config, open_ports: Optional[Sequence[str]]) -> list[str]:
-    """Return an error if the role node manages the firewall, and does not open the HTTP or the transport port."""
+    """Return an error if the role manages the firewall, and does not open the HTTP or the transport port."""
     if open_ports is None:
         return []
     return [

@@ -66,7 +66,7 @@ def check_directory(path: str, unit_extra: str) -> list[str]:
 
 
 def _list_open_ports(variables: Variables) -> Optional[list[str]]:
-    """Return the ports that the role node opens, or None if it does not manage the firewall."""
+    """Return the ports that the role opens, or None if it does not manage the firewall."""
     if not variables.get("node_manage_firewall"):
         return None
     return [port for opening in variables["firewall_openings"] for port in to_list(opening.get("port"))]

@@ -5,25 +5,40 @@
 from __future__ import annotations
 
 from ....catalogue.exposure import CLOSE_PORT, Danger, Exposure
+from ....catalogue.remedy import ValueAdvice
 from ..config.files import has_security
 from ..config.schema import to_list
 from ..config.settings import get_first_setting, get_http_port, get_transport_port
 from ..types import Settings
 
+_ADMIT_CLIENTS = ValueAdvice(
+    "Or admit only your clients, with elasticsearch_client_sources and node_manage_firewall: true",
+    "node_manage_firewall",
+    value=True,
+    instead="See whether elasticsearch_client_sources or another opening admits all hosts",
+)
+_USE_SECURITY = ValueAdvice(
+    "Set elasticsearch_security_enabled: true",
+    "elasticsearch_security_enabled",
+    value=True,
+    instead="Run the role. If this stays, check the settings xpack.security.* in elasticsearch.yml",
+)
 TRANSPORT = Danger(
     "transport-open",
     "Any host can reach the transport port",
     "The transport asks for no certificate: a stranger can join as a node, and read and delete all indices",
-    f"{CLOSE_PORT} and your clients in elasticsearch_client_sources. Or set elasticsearch_security_enabled: true",
+    f"{_USE_SECURITY.text}. Or close the port. {CLOSE_PORT.text}. Clients then get in only from "
+    "elasticsearch_client_sources",
     "Elasticsearch, Set up basic security",
+    [_USE_SECURITY, CLOSE_PORT],
 )
 NO_LOGIN = Danger(
     "no-login",
     "Any host can use Elasticsearch without a login",
     "A stranger needs no login to read and delete indices, and to change the settings of the cluster",
-    "Turn security on (elasticsearch_security_enabled), without anonymous access. Or admit only your clients, with "
-    "elasticsearch_client_sources and node_manage_firewall: true",
+    f"Allow no anonymous access. {_USE_SECURITY.text}. {_ADMIT_CLIENTS.text}",
     "Elasticsearch, Set up minimal security",
+    [_USE_SECURITY, _ADMIT_CLIENTS],
 )
 DANGERS = (TRANSPORT, NO_LOGIN)
 

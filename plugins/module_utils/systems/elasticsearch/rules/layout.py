@@ -9,6 +9,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from ....catalogue.finding import Finding, NotChecked, Outcome
+from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Rule
 from ..config.addresses import ANY_ADDRESS, format_transport, is_data_node, is_master_eligible, list_seeds
 from ..config.files import get_settings, locate
@@ -16,6 +17,7 @@ from ..config.schema import to_list
 from ..config.settings import SEED_HOSTS, TRANSPORT_HOSTS, get_first_setting, get_roles, get_transport_port
 from ..types import ElasticsearchFacts, ElasticsearchMember, ElasticsearchRule, Files, Member
 
+_SET_ZONE = ValueAdvice("Set elasticsearch_zone on all of them", "elasticsearch_zone")
 _SAME_HOST = "cluster.routing.allocation.same_shard.host"
 _BIND_HOSTS = ("transport.bind_host", "transport.host", "network.bind_host", "network.host")
 _ADD_MACHINE = "Add a data node on another machine"
@@ -195,7 +197,8 @@ RULES: Sequence[ElasticsearchRule] = (
         check=_check_zones,
         title="Only some data nodes have a zone",
         consequence="With allocation awareness, the others get no shards",
-        remedy="Set elasticsearch_zone on all of them",
+        remedy=_SET_ZONE.text,
+        advises=[_SET_ZONE],
         source="Elasticsearch manual: Shard allocation awareness",
     ),
 )

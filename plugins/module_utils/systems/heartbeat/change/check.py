@@ -12,7 +12,7 @@ from ..types import Files, HeartbeatCluster
 
 
 def check_configs(cluster: HeartbeatCluster) -> list[str]:
-    """Raise ValidationError if the firewall of the role node would not open the port of a link. It has no warnings."""
+    """Raise ValidationError if the firewall of the role would not open the port of a link. It has no warnings."""
     errors = {}
     for host, validation in cluster.validations.items():
         open_ports = cluster.params[host]["open_ports"]

@@ -11,9 +11,22 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ....catalogue.finding import Finding, NotChecked, Outcome
+from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Rule
 from ..types import Files, HeartbeatFacts, HeartbeatRule
 
+_ADD_FENCING = ValueAdvice(
+    "Add a fence device: a stonith_host line, or heartbeat_fence_devices", "heartbeat_fence_devices"
+)
+_CHECK_SERVICES = ValueAdvice(
+    "Add service_restarts, or set heartbeat_service_recovery_enabled to true",
+    "heartbeat_service_recovery_enabled",
+    value=True,
+)
+_ADD_PING = ValueAdvice(
+    "Add a ping line for the router (heartbeat_pings)", "heartbeat_pings", instead="Check that it has the router"
+)
+_USE_IPFAIL = ValueAdvice("Switch ipfail on (heartbeat_ipfail_enabled)", "heartbeat_ipfail_enabled", value=True)
 #: The services that two nodes must never run at once.
 STORAGE = re.compile(r"(?i)filesystem|drbd|lvm|raid|iscsi|zfs|\.mount$")
 _FAQ = "the FAQ of Linux-HA"
@@ -167,7 +180,8 @@ RULES: Sequence[HeartbeatRule] = (
         check=_check_fencing,
         title="Storage moves without fencing",
         consequence="After a split, both nodes write to one disk",
-        remedy="Add a fence device: a stonith_host line, or heartbeat_fence_devices",
+        remedy=_ADD_FENCING.text,
+        advises=[_ADD_FENCING],
         source=_FAQ,
     ),
     Rule(
@@ -200,10 +214,8 @@ RULES: Sequence[HeartbeatRule] = (
         check=_check_monitoring,
         title="heartbeat does not check the service",
         consequence="Unless another program watches it, a dead service keeps its group",
-        remedy=(
-            "Add service_restarts, or set heartbeat_service_recovery_enabled to true. Linux-HA needs a watcher such "
-            "as monit, or steadfast.ha.heartbeat_migrate"
-        ),
+        remedy=f"{_CHECK_SERVICES.text}. Linux-HA needs a watcher such as monit, or steadfast.ha.heartbeat_migrate",
+        advises=[_CHECK_SERVICES],
         source=_FAQ,
     ),
     Rule(
@@ -214,7 +226,8 @@ RULES: Sequence[HeartbeatRule] = (
         check=_check_pings,
         title="Nothing checks the network of the clients",
         consequence="The groups may stay on a node that clients cannot reach",
-        remedy="Add a link on the interface of the VIP, and a ping line for the router with ipfail (heartbeat_pings)",
+        remedy=f"The interface of the VIP needs a link. {_ADD_PING.text}. {_USE_IPFAIL.text}",
+        advises=[_ADD_PING, _USE_IPFAIL],
         source=_FAQ,
     ),
     Rule(

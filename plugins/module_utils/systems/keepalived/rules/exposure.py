@@ -13,7 +13,7 @@ VRRP = Danger(
     "vrrp-open",
     "Any host of the network can send VRRP",
     "A stranger who announces a higher priority makes all nodes give up the VIP",
-    CLOSE_PORT,
+    CLOSE_PORT.text,
     "RFC 5798, 9",
 )
 DANGERS = (VRRP,)

@@ -8,12 +8,23 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from ....catalogue.finding import Finding, Level, NotChecked, Outcome
+from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Rule
 from ..config.virtual_servers import format_endpoint
 from ..types import KeepalivedFacts, KeepalivedRule, VirtualService
 from .runtime import list_states
 
 _FORWARDING = {4: "net.ipv4.ip_forward", 6: "net.ipv6.conf.all.forwarding"}
+_SWITCH_ON = {
+    family: ValueAdvice(
+        f"Add '{name}: 1' to keepalived_sysctl. The node is a router then",
+        "keepalived_sysctl",
+        1,
+        name,
+        "Run the role. If this stays, look for another value in /etc/sysctl.d",
+    )
+    for family, name in _FORWARDING.items()
+}
 
 
 def _is_forwarding(sysctl: Mapping[str, str], family: int) -> bool:
@@ -41,7 +52,7 @@ def _check_forwarding(facts: KeepalivedFacts) -> Iterator[Finding]:
                         f"the virtual server {server['name']} uses NAT, and {_FORWARDING[family]} is 0",
                         server["location"],
                         _name_subject(server["name"]),
-                        remedy=f"Add '{_FORWARDING[family]}: 1' to keepalived_sysctl. The node is a router then",
+                        remedy=_SWITCH_ON[family].text,
                     )
 
 
@@ -132,6 +143,7 @@ RULES: Sequence[KeepalivedRule] = (
         title="LVS uses NAT, and the node forwards no packets",
         consequence="No answer of a real server reaches its client",
         remedy="Switch forwarding on, with keepalived_sysctl",
+        advises=list(_SWITCH_ON.values()),
         source="ipvsadm(8)",
     ),
     Rule(

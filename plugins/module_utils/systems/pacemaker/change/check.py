@@ -162,6 +162,6 @@ def _check_addresses(config: Config, params: Params) -> Iterator[_Message]:
         if node.name == params["node_name"] and list(node.addresses.values()) != params["addresses"]:
             message = (
                 f"the addresses of {node.name} differ from its pacemaker_addresses ({', '.join(params['addresses'])}). "
-                "The role node opens the firewall for that variable"
+                "The role opens the firewall for that variable"
             )
             yield _Message(find_node_line(config, node, "ring"), message)

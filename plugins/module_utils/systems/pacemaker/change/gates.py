@@ -8,10 +8,17 @@ from collections.abc import Sequence
 
 from ....catalogue.acceptance import Acceptance
 from ....catalogue.finding import Finding
+from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Gate
 from ....pipeline.planning import endings, vips
 from ....pipeline.planning.new_checks import NEW_CHECK_FAILS
 
+SET_HOST_NAME = ValueAdvice(
+    "Correct the host name. The role node does that with node_manage_hostname: true",
+    "node_manage_hostname",
+    value=True,
+    instead="Run the role node first, which sets the host name",
+)
 WRONG_UNIT_NAME = Gate(
     "wrong-unit-name",
     "A daemon runs under another unit name",
@@ -33,7 +40,11 @@ ADDRESS_NOT_ON_NODE = Gate(
     "address-not-on-node", "A node lacks the address of its link", "corosync does not start", "always"
 )
 NAME_OF_OTHER_NODE = Gate(
-    "name-of-other-node", "A host has the name of another node", "corosync would take it for that node", "always"
+    "name-of-other-node",
+    "A host has the name of another node",
+    "corosync would take it for that node",
+    "always",
+    [SET_HOST_NAME],
 )
 FOREIGN_CLUSTER = Gate(
     "foreign-cluster", "A cluster runs that the role did not make", "Its corosync.conf would be replaced", "always"

@@ -288,7 +288,7 @@ def _list_warnings(change: ClusterChange) -> Iterator[str]:
         if host_name != name:
             yield (
                 f"{host}: the node name is {name}, but the host name is {host_name}. Some agents need both equal. "
-                "Set pacemaker_node_name, or node_manage_hostname=true"
+                "Change pacemaker_node_name, or let the role node set the host name (node_manage_hostname)"
             )
     for name, hosts in _find_running_twice(change):
         yield f"{name} is active on {' and '.join(hosts)}. Pacemaker will stop it there, and start it on one node"

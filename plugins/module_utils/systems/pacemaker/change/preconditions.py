@@ -165,7 +165,7 @@ def _check_machines(change: ClusterChange) -> Iterator[Finding]:
             yield gates.NAME_OF_OTHER_NODE.refuse(
                 "",
                 f"{host} has the host name {state['host_name']}, so corosync would take it for that node",
-                "Correct the host name, or set node_manage_hostname=true",
+                gates.SET_HOST_NAME.text,
                 subject=host,
             )
         file = state["corosync"]["file"]

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from ....catalogue.finding import Finding
+from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Rule
 from ..config.cib.elements import Primitive, get_id
 from ..config.cib.link_monitors import LINK_AGENT
@@ -16,6 +17,12 @@ from ..config.corosync.parser import list_nodes
 from ..types import PacemakerRule
 from .files import MANUAL, InCib
 
+_MONITOR_LINK = ValueAdvice(
+    "The shortcut needs pacemaker_link_monitor_enabled: true",
+    "pacemaker_link_monitor_enabled",
+    value=True,
+    instead="It counts only for addresses of the shortcut",
+)
 _LOCAL_FILESYSTEMS = ("ext2", "ext3", "ext4", "xfs", "btrfs")
 
 
@@ -107,8 +114,8 @@ def _check_link_monitors(setup: Setup) -> Iterator[Finding]:
                 "",
                 f"{primitive.name} stays on a node whose cable is out",
                 subject=primitive.name,
-                remedy="Declare it with the shortcut vip and pacemaker_link_monitor_enabled, or add a ping resource "
-                "with a location rule",
+                remedy="Add a ping resource with a location rule, or declare it with the shortcut vip. "
+                f"{_MONITOR_LINK.text}",
             )
 
 
@@ -144,6 +151,7 @@ RULES: Sequence[PacemakerRule] = (
         title="An address does not follow the loss of its network",
         consequence="The other link keeps the node in the cluster, and clients get no answer",
         remedy="Add a ping or ethmonitor resource with a location rule",
+        advises=[_MONITOR_LINK],
         source=MANUAL,
     ),
 )

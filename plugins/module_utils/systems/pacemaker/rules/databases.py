@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from ....catalogue.finding import Finding
+from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Rule
 from ..config.cib.setup import Setup
 from ..config.databases import describe_replica, judge_replicas, list_replicated, list_unguarded
@@ -14,6 +15,9 @@ from ..types import PacemakerFacts, PacemakerRule, State
 from .files import MANUAL, InCib
 from .node import OnEachNode
 
+_DISABLE_BOOT = ValueAdvice(
+    "Set pacemaker_enabled: false", "pacemaker_enabled", value=False, instead="Run the role, which applies it"
+)
 _PAF_MANUAL = "clusterlabs.github.io/PAF/administration.html"
 
 
@@ -106,7 +110,9 @@ RULES: Sequence[PacemakerRule] = (
         check=InCib([_check_agents]),
         title="An agent promotes a database without comparing its copies",
         consequence="After all nodes were down, an old replica may become the primary. Later changes are then lost",
-        remedy="Use the agent mariadb or galera. If you accept this instead, also set pacemaker_enabled: false",
+        remedy="Use the agent mariadb or galera. To accept this instead, the cluster must not start at boot. "
+        f"{_DISABLE_BOOT.text}",
+        advises=[_DISABLE_BOOT],
         source="ocf_heartbeat_mysql(7)",
     ),
     Rule(
@@ -117,7 +123,8 @@ RULES: Sequence[PacemakerRule] = (
         check=_check_boot,
         title="A cluster with a replicated database starts at boot",
         consequence="A crashed node may rejoin with other data than the primary has, or be fenced after each boot",
-        remedy="Set pacemaker_enabled: false. See docs/examples/postgresql.md",
+        remedy=f"{_DISABLE_BOOT.text}. See docs/examples/postgresql.md",
+        advises=[_DISABLE_BOOT],
         source=_PAF_MANUAL,
     ),
 )

@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from ....catalogue.finding import Finding
+from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Rule
 from ..config.cib import fencing
 from ..config.cib.elements import Primitive, get_id, read_pairs
@@ -21,6 +22,12 @@ from .files import MANUAL, InCib
 from .node import OnEachNode
 from .status import describe_unfenced_node, find_unfenced
 
+_STOP_WITHOUT_QUORUM = ValueAdvice(
+    "Set no-quorum-policy to stop, also in pacemaker_properties", "pacemaker_properties", "stop", "no-quorum-policy"
+)
+_FENCE_AT_START = ValueAdvice(
+    "Set it to true, also in pacemaker_properties", "pacemaker_properties", value=True, key="startup-fencing"
+)
 #: the agents of data that two nodes must not write at once
 _STORAGE_AGENT = re.compile(
     r".*:(Filesystem|LVM.*|drbd.*|iscsi|iSCSI(LogicalUnit|Target)|Raid1|mdraid|ZFS|crypt|exportfs|nfsserver|"
@@ -147,7 +154,7 @@ def _check_startup_fencing(setup: Setup) -> Iterator[Finding]:
             "startup-fencing is off, so resources start while a node that was not seen may still run them",
             subject="startup-fencing",
             command="crm_attribute --name startup-fencing --update true",
-            remedy="Set it to true, also in pacemaker_properties",
+            remedy=_FENCE_AT_START.text,
         )
 
 
@@ -245,6 +252,7 @@ RULES: Sequence[PacemakerRule] = (
         title="Resources can start before a node is fenced",
         consequence="A resource runs on two nodes",
         remedy="Remove that setting. A watchdog needs a third vote",
+        advises=[_FENCE_AT_START],
         source=MANUAL,
     ),
     Rule(
@@ -255,7 +263,8 @@ RULES: Sequence[PacemakerRule] = (
         check=InCib([_check_quorum_policy]),
         title="The loss of quorum is ignored",
         consequence="A node that is cut off goes on alone",
-        remedy="Set no-quorum-policy to stop, also in pacemaker_properties",
+        remedy=_STOP_WITHOUT_QUORUM.text,
+        advises=[_STOP_WITHOUT_QUORUM],
         source=MANUAL,
     ),
 )

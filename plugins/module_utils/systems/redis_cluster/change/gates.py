@@ -284,8 +284,7 @@ def _find_unsafe_changes(cluster: RedisCluster, instance: PlannedInstance) -> It
         yield refusals.TLS_LOCKS_OUT.refuse(
             "",
             f"the change of TLS would lock out the clients at {', '.join(switch['locked_out'])}",
-            "To give them time to move, offer both: set redis_cluster_tls_port_offset and "
-            "redis_cluster_keep_clear_port=true",
+            refusals.OFFER_BOTH_PORTS.text,
         )
     fails_over = instance.action == "restart" and has_failover(cluster.shared_params)
     remedy = explain_missing_successor(cluster, instance)
@@ -327,7 +326,7 @@ def _find_drained_successor(cluster: RedisCluster, master: InstanceState) -> str
 def _check_tls_ports(cluster: RedisCluster) -> list[Finding]:
     """Return a finding for each TLS port that is in use and that the firewall would close.
 
-    The role node opens the ports of the variables before the instances change, and closes all others.
+    The role opens the ports of the variables before the instances change, and closes all others.
     """
     return [
         refusals.TLS_PORT_CLOSED.refuse(

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Gate
 from ....pipeline.planning.endings import SERVICE_ENDS
 from ..config.memory import LACKS_MEMORY
@@ -65,7 +66,18 @@ USER_LOSES_RIGHTS = Gate("user-loses-rights", "An adopted user loses a password 
 SOCKET_REMOVED = Gate(
     "socket-removed", "The Unix socket of an adopted instance is not kept", "Clients that use it are not served"
 )
-TLS_LOCKS_OUT = Gate("tls-locks-out", "A change of TLS closes a port that clients use", "These clients are not served")
+OFFER_BOTH_PORTS = ValueAdvice(
+    "To give them time to move, offer both: set redis_cluster_tls_port_offset and redis_cluster_keep_clear_port=true",
+    "redis_cluster_keep_clear_port",
+    value=True,
+    instead="Check that redis_cluster_tls_port_offset keeps the port that they use, or move them first",
+)
+TLS_LOCKS_OUT = Gate(
+    "tls-locks-out",
+    "A change of TLS closes a port that clients use",
+    "These clients are not served",
+    advises=[OFFER_BOTH_PORTS],
+)
 TLS_PORT_CLOSED = Gate(
     "tls-port-closed",
     "The firewall would close the TLS port that is in use",

@@ -7,22 +7,30 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ....catalogue.exposure import CLOSE_PORT, Danger, Exposure
+from ....catalogue.remedy import ValueAdvice
 from ..config.acl import Acl, parse_acl
 from ..config.parser import Config
 
+_USE_PASSWORD = ValueAdvice(
+    "The role does that with redis_cluster_password_enabled: true",
+    "redis_cluster_password_enabled",
+    value=True,
+    instead="Run the role. If this stays, look for nopass in redis_cluster_users, or in your own template",
+)
 BUS = Danger(
     "bus-open",
     "Any host can reach the cluster bus",
     "The cluster bus has no login: a stranger can take all slots, and then gets the password",
-    f"{CLOSE_PORT} and your clients in redis_cluster_client_sources. Or use TLS",
+    f"{CLOSE_PORT.text}. Clients then get in only from redis_cluster_client_sources. Or use TLS",
     "Redis cluster specification, The cluster bus",
 )
 NO_LOGIN = Danger(
     "no-login",
     "Any host can use Redis without a password",
     "A stranger needs no password to read and delete keys",
-    "Give each user a password. The role does that with redis_cluster_password_enabled: true",
+    f"Give each user a password. {_USE_PASSWORD.text}",
     "Redis security",
+    [_USE_PASSWORD],
 )
 DANGERS = (BUS, NO_LOGIN)
 

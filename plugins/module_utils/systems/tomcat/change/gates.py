@@ -114,7 +114,7 @@ def check_active_workers(cluster: TomcatCluster, rollout: Rollout) -> Iterator[F
 
 
 def check_firewall(cluster: TomcatCluster, rollout: Rollout) -> Iterator[Finding]:
-    """Yield the instances that use a port until their restart which the role node would close."""
+    """Yield the instances that use a port until their restart which the role would close."""
     for name, target in rollout.targets.items():
         state = rollout.find_serving_state(name)
         tomcat = cluster.params[name.rpartition("/")[0]]["tomcat"]

@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ....catalogue.finding import Finding
+from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Rule
 from .cluster import (
     WORKERS_REFERENCE,
@@ -20,10 +21,16 @@ from .cluster import (
     report,
 )
 
+_SET_REALM = ValueAdvice("Set tomcat_realm", "tomcat_realm")
 _DEFAULT_COOKIE = "JSESSIONID"
+_SET_COOKIE = ValueAdvice(
+    "Set session_cookie in mod_jk_balancer_options",
+    "mod_jk_balancer_options",
+    key="session_cookie",
+    instead="Check its value",
+)
 _COOKIE_REMEDY = (
-    "Set session_cookie in mod_jk_balancer_options. If applications have different cookies, mount a balancer of "
-    "mod_jk_workers for each"
+    f"{_SET_COOKIE.text}. If applications have different cookies, mount a balancer of mod_jk_workers for each"
 )
 
 
@@ -85,6 +92,7 @@ RULES: Sequence[TomcatRule] = (
         title="An application names another session cookie than mod_jk",
         consequence="Each click can go to another Tomcat",
         remedy=_COOKIE_REMEDY,
+        advises=[_SET_COOKIE],
         source=WORKERS_REFERENCE,
     ),
     Rule(
@@ -96,6 +104,7 @@ RULES: Sequence[TomcatRule] = (
         title="A page sets a session cookie that mod_jk ignores",
         consequence="Each click can go to another Tomcat",
         remedy=_COOKIE_REMEDY,
+        advises=[_SET_COOKIE],
         source=WORKERS_REFERENCE,
     ),
     Rule(
@@ -106,7 +115,8 @@ RULES: Sequence[TomcatRule] = (
         check=_check_realms,
         title="An application has a login, and Tomcat has no users",
         consequence="No user can log in, unless Apache or a valve does that",
-        remedy="Set tomcat_realm. For conf/tomcat-users.xml, its class is UserDatabaseRealm",
+        remedy=f"{_SET_REALM.text}. For conf/tomcat-users.xml, its class is UserDatabaseRealm",
+        advises=[_SET_REALM],
         source="Tomcat, Realm Configuration How-To",
     ),
     Rule(

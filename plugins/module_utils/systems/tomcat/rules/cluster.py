@@ -10,6 +10,7 @@ from typing import NamedTuple, Optional
 
 from ....catalogue.facts import Facts, Member
 from ....catalogue.finding import Finding
+from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Rule
 from ..config.catalina.types import InstanceState
 from ..config.facts import BalancerFacts, Element, Files, MountFacts, SiteFacts, Target, TomcatFiles, WorkerFacts
@@ -17,6 +18,7 @@ from ..config.mod_jk.mounts import find_worker
 from ..config.mod_jk.types import BalancerState
 from ..types import State
 
+COPY_IN_TIME = ValueAdvice("Set channelSendOptions (tomcat_send_options) to 6", "tomcat_send_options", 6)
 WORKERS_REFERENCE = "Tomcat Connectors, workers.properties"
 TIMEOUTS_HOW_TO = "Tomcat Connectors, Timeouts How-To"
 CLUSTER_HOW_TO = "Tomcat, Clustering How-To"

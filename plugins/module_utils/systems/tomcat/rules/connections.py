@@ -17,6 +17,7 @@ from ..config.mod_jk.schema import get_number
 from ..config.ports import is_loopback
 from .cluster import (
     CLUSTER_HOW_TO,
+    COPY_IN_TIME,
     TIMEOUTS_HOW_TO,
     WORKERS_REFERENCE,
     Connection,
@@ -304,7 +305,8 @@ RULES: Sequence[TomcatRule] = (
         check=_check_stickiness,
         title="Sessions are neither sticky nor copied in time",
         consequence="A click reaches a Tomcat that lacks the last one",
-        remedy="Remove sticky_session=false, or replicate with channelSendOptions (tomcat_send_options) 6",
+        remedy=f"Remove sticky_session=false, or copy the sessions before the answer. {COPY_IN_TIME.text}",
+        advises=[COPY_IN_TIME],
         source=WORKERS_REFERENCE,
     ),
     Rule(

@@ -9,12 +9,26 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ....catalogue.finding import Finding, NotChecked, Outcome, Value
+from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Rule
 from ..config.catalina.schema import SEND_FLAGS
 from ..config.facts import Element, StaticMember
 from ..config.ports import is_loopback
-from .cluster import CLUSTER_HOW_TO, Tomcat, TomcatFacts, TomcatRule, endanger, group_peers, list_tomcats, report
+from .cluster import (
+    CLUSTER_HOW_TO,
+    COPY_IN_TIME,
+    Tomcat,
+    TomcatFacts,
+    TomcatRule,
+    endanger,
+    group_peers,
+    list_tomcats,
+    report,
+)
 
+_ADD_CLUSTER = ValueAdvice(
+    "Add <Cluster> to each server.xml (tomcat_cluster_enabled)", "tomcat_cluster_enabled", value=True
+)
 _DEFAULT_GROUP = "228.0.0.4:45564"
 #: To write these into <Cluster> changes nothing.
 _DEFAULTS = {"SimpleTcpCluster", "DeltaManager", "McastService", "address=228.0.0.4", "port=45564"}
@@ -267,7 +281,8 @@ RULES: Sequence[TomcatRule] = (
         check=_check_any_replication,
         title="Sessions are not replicated by Tomcat",
         consequence="Users of a lost Tomcat log in again, unless the application stores its sessions elsewhere",
-        remedy="Add <Cluster> to each server.xml (tomcat_cluster_enabled)",
+        remedy=_ADD_CLUSTER.text,
+        advises=[_ADD_CLUSTER],
         source=CLUSTER_HOW_TO,
     ),
     Rule(
@@ -333,7 +348,8 @@ RULES: Sequence[TomcatRule] = (
         check=_check_send_options,
         title="Sessions are copied after the answer",
         consequence="A crash loses the last click of each user",
-        remedy="Set channelSendOptions (tomcat_send_options) to 6",
+        remedy=COPY_IN_TIME.text,
+        advises=[COPY_IN_TIME],
         source=CLUSTER_HOW_TO,
     ),
     Rule(

@@ -155,7 +155,7 @@ class TomcatParams(TypedDict):
     has_farm: bool
     writable_dirs: list[str]
     firewall_check_enabled: bool
-    #: the ports of ``tomcat_firewall_openings``; None unless the role node manages the firewall
+    #: the ports of ``tomcat_firewall_openings``; None unless the role manages the firewall
     open_ports: Optional[list[str]]
     #: variable -> value, for those that cannot change once the instances exist
     fixed_variables: dict[str, str]
