@@ -74,9 +74,11 @@ def _make_state(system: str, number: int) -> dict[str, Any]:
     }[system]()
 
 
-def make_run(system: str, facts: dict[str, Any], **variables: Any) -> PipelineRun:
+def make_run(system: str, facts: dict[str, Any], *, has_all_hosts: bool = False, **variables: Any) -> PipelineRun:
     """Return the first run of the example. ``variables`` are added to it, by their full names."""
-    groups = {name: hosts[: _GROUP_SIZES.get(name)] for name, hosts in EXAMPLES[system][2].items()}
+    groups = {
+        name: hosts[: None if has_all_hosts else _GROUP_SIZES.get(name)] for name, hosts in EXAMPLES[system][2].items()
+    }
     example = dict(_read_example(system))
     if system == "tomcat":
         # The page names a file on the controller.

@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 from heartbeat_pair import GROUP, Pair
+from module_utils.pipeline.planning.policy import list_notes
 from pipeline_run import list_messages
 
 HA_CF = "node n1 n2\nbcast eth0\n"
@@ -71,7 +72,8 @@ def test_a_plain_file_needs_no_links_from_the_variables(tmp_path: Path) -> None:
 @pytest.mark.parametrize("target", ["198.51.100.7", "peer.example.com"])
 def test_a_link_to_an_unknown_address_is_not_checked(tmp_path: Path, target: str) -> None:
     decision = make_pair(tmp_path, "ha.cf", f"node n1 n2\nucast eth0 {target}\n").decide()
-    assert "ha.cf:2 (rendered from mine): whether a link leads to n2" in "".join(list_messages(decision))
+    assert "ha.cf:2 (rendered from mine): whether a link leads to n2" in "".join(list_notes(decision.verdict))
+    assert "not checked" not in "".join(list_messages(decision)), "the run changes nothing"
 
 
 def test_a_port_that_the_firewall_does_not_open_is_refused(tmp_path: Path) -> None:
