@@ -132,11 +132,17 @@ def list_changes(before: Snapshot, after: Snapshot) -> list[Change]:
 def read_plan(output: str, node: str) -> str:
     """Return the rows of all printed plans for a node, without their first column. Raises ValueError if none."""
     rows = []
-    for table in re.findall(r"(?m)^node +step +clients will notice +reason\n((?:.+\n)+)", output):
+    for header, table in re.findall(r"(?m)^(node +step +clients will notice +reason)\n((?:.+\n)+)", output):
+        starts = [header.index(title) for title in ("node", "step", "clients", "reason")]
+        steps: list[list[str]] = []
         for line in table.splitlines():
-            nodes, _, row = line.partition("  ")
-            if node in nodes.split(", "):
-                rows.append(row.strip())
+            cells = [line[start:end].strip() for start, end in zip(starts, [*starts[1:], len(line)])]
+            is_continued = bool(steps) and (not cells[0] or steps[-1][0].endswith(","))
+            if is_continued:
+                steps[-1] = [" ".join(parts).strip() for parts in zip(steps[-1], cells)]
+            else:
+                steps.append(cells)
+        rows += ["  ".join(cells) for nodes, *cells in steps if node in nodes.split(", ")]
     if not rows:
         raise ValueError(f"the run has printed no plan for {node}")
     return "\n".join(rows)

@@ -15,6 +15,7 @@ from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
 from ..module_utils.catalogue import clients
+from ..module_utils.catalogue.wrapping import wrap_text
 from ..module_utils.drill.engine.controller import find_failure
 from ..module_utils.drill.engine.machine import begin_clusters, begin_next_cluster, build_request, handle_reply
 from ..module_utils.drill.engine.state import Machine, Phase
@@ -99,7 +100,7 @@ class ActionModule(ActionBase):
                 if phase is Phase.PLAN:
                     print_section("Plan: drill", message)
                 else:
-                    Display().display(message)
+                    Display().display(wrap_text(message))
             self._machine.messages = []
             save_machine(self._machine)
         elif phase not in _MAY_FAIL:
@@ -145,7 +146,7 @@ class ActionModule(ActionBase):
                 "Result: drill", render_summary(machine.report_dir, None if machine.progress else machine.verdicts)
             )
         if left_out := self._variables.describe_left_out():
-            Display().display(left_out)
+            Display().display(wrap_text(left_out))
         if failure := find_failure(machine):
             stop_with_reason(self, failure)
         if not (machine.settings.may_break or machine.settings.is_last_check or self._is_check_mode()):

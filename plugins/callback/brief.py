@@ -146,8 +146,9 @@ class CallbackModule(DefaultCallback):
         hosts = (
             [] if task.action.endswith(_CLUSTER_ACTIONS) else [*self._refusals.get(reason, []), self.host_label(result)]
         )
-        # A role that rescues a refusal repeats it, and adds advice.
-        self._refusals = {earlier: names for earlier, names in self._refusals.items() if earlier not in reason}
+        # A role that rescues a refusal repeats it, and adds advice. Then it may be wrapped.
+        words = " ".join(reason.split())
+        self._refusals = {text: names for text, names in self._refusals.items() if " ".join(text.split()) not in words}
         self._refusals[reason] = hosts
 
     def v2_playbook_on_stats(self, stats: AggregateStats) -> None:

@@ -70,7 +70,7 @@ def test_a_slip_is_refused(example: UserExample, slip: str, message: str) -> Non
 def test_a_standby_without_its_web_server_is_refused(example: UserExample) -> None:
     example.lab.execute("web2", "systemctl", "stop", "nginx")
     try:
-        assert "Port 80 is open on web1, but not on web2" in example.run_playbook(*COMMAND)[1]
+        assert "Port 80 is open on web1, but not on web2" in " ".join(example.run_playbook(*COMMAND)[1].split())
     finally:
         example.lab.execute("web2", "systemctl", "start", "nginx")
 
@@ -79,7 +79,7 @@ def test_a_standby_without_its_web_server_is_refused(example: UserExample) -> No
 def test_a_killed_web_server_is_started_again(example: UserExample) -> None:
     series = [{"fault": "process_kill", "options": {"unit": "nginx.service", "processes": "all"}}]
     variables = {"drill_series": series, "drill_report_dir": "build/killed"}
-    assert "The drill started it" in example.run_playbook(*COMMAND, "-e", json.dumps(variables))[1]
+    assert "The drill started it" in " ".join(example.run_playbook(*COMMAND, "-e", json.dumps(variables))[1].split())
     assert example.lab.execute("web1", "systemctl", "is-active", "nginx")[0] == 0
 
 
@@ -120,7 +120,7 @@ def test_verify_finds_that_no_standby_could_start_the_service(example: UserExamp
         for node in example.nodes:
             example.lab.execute(node, "rm", path)
     assert code
-    assert re.search(r"nginx would not start in a takeover.*garbage", output)
+    assert re.search(r"nginx would not start in a takeover.*garbage", " ".join(output.split()))
 
 
 @pytest.mark.only_for("heartbeat", "pacemaker")
@@ -134,7 +134,7 @@ def test_verify_finds_that_another_program_has_the_port_on_each_standby(example:
         for node in standbys:
             example.lab.execute(node, "systemctl", "stop", "other")
     assert code
-    assert "would not start in a takeover: other listens on 80" in output
+    assert "would not start in a takeover: other listens on 80" in " ".join(output.split())
 
 
 @pytest.mark.only_for("redis_cluster")
@@ -152,7 +152,7 @@ def test_verify_finds_a_firewall_that_keeps_only_old_connections(example: UserEx
     finally:
         example.lab.execute("db1", "nft", "delete table inet new_only")
     assert code
-    assert re.search(f"{message}.*firewall of db1", output)
+    assert re.search(f"{message}.*firewall of db1", " ".join(output.split()))
 
 
 @pytest.mark.only_for("redis_cluster")
@@ -161,7 +161,7 @@ def test_verify_finds_an_aof_that_was_switched_off_and_its_advice_helps(example:
     example.lab.execute("db1", "sh", "-c", f"{client} config set appendonly no")
     code, output = example.run_playbook("steadfast.ha.redis_cluster_verify")
     assert code
-    assert "appendonly is 'no'" in output
+    assert "appendonly is 'no'" in " ".join(output.split())
     example.check_playbook("steadfast.ha.redis_cluster")
     assert "yes" in example.lab.execute("db1", "sh", "-c", f"{client} config get appendonly")[1]
 
@@ -191,7 +191,7 @@ def wait_until_healed(example: UserExample) -> None:
 @pytest.mark.only_for("readme")
 def test_an_interrupted_drill_heals_the_cluster_and_leaves_no_files(example: UserExample) -> None:
     interrupt_drill(example, {"drill_fault": "isolate", "drill_timeout_seconds": 10}, "cuts the node off")
-    assert "an earlier drill is in force on web1" in example.run_playbook(*COMMAND)[1]
+    assert "an earlier drill is in force on web1" in " ".join(example.run_playbook(*COMMAND)[1].split())
     wait_until_healed(example)
 
 

@@ -152,7 +152,7 @@ def test_patch_night(example: UserExample) -> None:
 def test_rotate_password_and_then_nothing_is_left_to_do(example: UserExample) -> None:
     variables = {"ha_secrets": "password", "elasticsearch_former_password": read_password(example)}
     example.add_variables(vault_elastic=f"hidden-{secrets.token_hex(4)}")
-    assert "only one password" in run_verb(example, "rotate", fails=True, **variables)
+    assert "only one password" in " ".join(run_verb(example, "rotate", fails=True, **variables).split())
     assert "hidden-" not in run_verb(example, "rotate", "-v", ha_confirm=True, **variables)
     give_client(example, "password", read_password(example))
     assert get_master(example)

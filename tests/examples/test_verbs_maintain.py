@@ -45,14 +45,14 @@ def patch(example: UserExample, script: str, *options: str, fails: bool = False)
 def test_check_mode_runs_no_task(example: UserExample) -> None:
     with add_keepalived(example):
         output, patched = patch(example, "true", "--check")
-        assert "drain keepalived and redis_cluster" in output
+        assert "drain keepalived and redis_cluster" in " ".join(output.split())
         assert patched == []
 
 
 def test_it_stops_at_the_first_node_that_fails_and_the_next_run_begins_there(example: UserExample) -> None:
     with add_keepalived(example):
         output, (node,) = patch(example, "false", fails=True)
-        assert f"{node} may still be drained" in output
+        assert f"{node} may still be drained" in " ".join(output.split())
         assert patch(example, STOP, fails=True)[1] == [node]
         example.lab.execute(node, "sh", "-c", START)
         patched = patch(example, "true")[1]
@@ -66,5 +66,5 @@ def test_it_stops_at_a_node_that_does_not_come_back(example: UserExample) -> Non
     with add_keepalived(example):
         output, (node,) = patch(example, "systemctl poweroff; sleep 30", fails=True)
         example.lab.power_on(node)
-        assert f"{node} may still be drained" in output
+        assert f"{node} may still be drained" in " ".join(output.split())
         assert patch(example, "true")[1][0] == node

@@ -84,7 +84,7 @@ def test_only_the_named_node_restarts(example: UserExample) -> None:
     before = read_all(example, command)
     with watch(example, "Restart"):
         run_verb(example, "restart", ha_node="app2")
-        assert "restart Apache gracefully" in run_verb(example, "restart", ha_node="lb1")
+        assert "restart Apache gracefully" in " ".join(run_verb(example, "restart", ha_node="lb1").split())
     assert [old == new for old, new in zip(before, read_all(example, command))] == [True, False, True]
 
 

@@ -59,7 +59,7 @@ def test_heartbeat_beside_a_second_system_with_a_replaced_file(machines: UserExa
     assert ("keepalived" in rules, "heartbeat" in rules) == (True, False)
     assert not has_changed(machines.check_playbook("steadfast.ha.keepalived", *second))
     output = machines.check_playbook("steadfast.ha.keepalived_uninstall", *second, "-e", "ha_confirm=yes")
-    assert re.search(r"restore files .* /etc/keepalived/keepalived.conf", output)
+    assert re.search(r"restore files .* /etc/keepalived/keepalived.conf", " ".join(output.split()))
     check_machines(machines, before)
     run_verb(machines, "")
 

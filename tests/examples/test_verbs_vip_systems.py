@@ -116,6 +116,6 @@ def test_a_move_that_would_not_last_is_refused(example: UserExample) -> None:
     target = next(node for node in example.nodes if node != holder)
     assert example.lab.execute(holder, "pcs", "constraint", "location", "add", "home", "web", holder, "9000")[0] == 0
     try:
-        assert "again at once" in run_verb(example, "move", fails=True, ha_node=target)
+        assert "again at once" in " ".join(run_verb(example, "move", fails=True, ha_node=target).split())
     finally:
         example.lab.execute(holder, "pcs", "constraint", "remove", "home")

@@ -37,7 +37,7 @@ class OneNode(Example):
     def refuse(self, verb: str, **variables: object) -> str:
         output = run_verb(self, verb, fails=True, **variables)
         assert not has_changed(output)
-        return output
+        return " ".join(output.split())
 
 
 @contextmanager

@@ -85,13 +85,15 @@ def build_plugin(estate: Estate) -> dict[str, str]:
 
 
 def test_a_node_that_was_started_by_hand_is_verified_without_variables(estate: Estate) -> None:
-    assert "shop is green" in run_verb(estate, "verify", target="all")
+    assert "shop is green" in " ".join(run_verb(estate, "verify", target="all").split())
 
 
 def test_only_the_named_account_gets_the_password(estate: Estate) -> None:
     start_fake(estate)
     variables = {"target": "all", "elasticsearch_password": PASSWORD}
-    assert "shop is green" in run_verb(estate, "verify", **variables, elasticsearch_service_user="esuser")
+    assert "shop is green" in " ".join(
+        run_verb(estate, "verify", **variables, elasticsearch_service_user="esuser").split()
+    )
     assert "Authorization" not in shell(estate, "cat /home/mallory/log")
 
 
@@ -126,4 +128,4 @@ def test_a_fake_gets_no_password_on_a_host_without_a_node(estate: Estate) -> Non
     start_fake(estate)
     output = run_verb(estate, "verify", fails=True, target="all", elasticsearch_password=PASSWORD)
     assert "Authorization" not in shell(estate, "cat /home/mallory/log")
-    assert "of the user mallory" in output
+    assert "of the user mallory" in " ".join(output.split())

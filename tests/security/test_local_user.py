@@ -134,10 +134,10 @@ def test_a_cluster_of_a_user_shows_its_account_and_fails_no_run(machine: SharedM
     gate = ("steadfast.ha.checkup", "-e", json.dumps({"checkup_fail_on": "medium", "ha_accept": accepted}))
     machine.shell("install -m 644 /opt/tomcat1/conf/server.xml /tmp/server.xml")
     machine.attack('mkdir -p own/conf; cp /tmp/server.xml own/conf; pose java "-Dcatalina.base=$PWD/own"')
-    assert "(started by the user mallory)" in machine.check_playbook(*gate)
+    assert "(started by the user mallory)" in " ".join(machine.check_playbook(*gate).split())
     code, output = machine.run_playbook(*gate, "-e", "tomcat_user=mallory")
     assert code != 0
-    assert "checkup_fail_on is medium" in output
+    assert "checkup_fail_on is medium" in " ".join(output.split())
 
 
 def test_a_process_of_a_user_neither_replaces_a_member_nor_joins(machine: SharedMachine) -> None:

@@ -173,7 +173,7 @@ def test_the_bus_is_closed_even_if_firewalld_or_ufw_opens_it(redis: Example) -> 
     shell(redis, "db1", "firewall-cmd --permanent --add-port=17000/tcp && firewall-cmd --reload")
     shell(redis, "db2", "ufw allow 17000/tcp")
     refusal = run_verb(redis, "", "--check", fails=True, node_manage_firewall=False)
-    assert "db1, db2: tcp/17000 asks for no login, and the firewall lets any host in." in refusal
+    assert "db1, db2: tcp/17000 asks for no login, and the firewall lets any host in." in " ".join(refusal.split())
 
     assert list_warnings(run_verb(redis, "")) == set()
     shell(redis, "db1", "firewall-cmd --complete-reload")

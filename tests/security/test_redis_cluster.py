@@ -138,4 +138,4 @@ def test_the_port_of_a_stopped_instance_gets_no_password(estate: Estate) -> None
     finally:
         shell(estate, "pkill -9 -U mallory -f fake.py; systemctl start steadfast-redis@7005")
     assert SECRET_MARK not in shell(estate, "cat /home/mallory/*.log")
-    assert all(code and "port 7005 belongs to the user mallory" in output for code, output in outputs)
+    assert all(code and "port 7005 belongs to the user mallory" in " ".join(output.split()) for code, output in outputs)

@@ -4,10 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from ..catalogue.finding import Finding
+from ..catalogue.wrapping import wrap_rows
 from .types import Arguments
 
 _NODES_PER_ROW = 3
@@ -102,16 +103,18 @@ def merge_steps(steps: Sequence[Step]) -> list[Step]:
     ]
 
 
-def format_steps(steps: Sequence[Step]) -> str:
-    """Return the steps as a table."""
+def format_steps(steps: Sequence[Step], mask: Callable[[str], str] = str) -> str:
+    """Return the steps as a table. ``mask`` hides the secrets in a cell: once it is wrapped, they may not be found."""
     header = ("node", "step", "clients will notice", "reason")
-    return format_table([header, *((step.node, step.action, step.clients, step.reason) for step in steps)])
+    rows = [[mask(cell) for cell in (step.node, step.action, step.clients, step.reason)] for step in steps]
+    return format_table([header, *rows])
 
 
 def format_table(rows: Sequence[Sequence[str]]) -> str:
-    """Return rows of equal length as lines with aligned columns."""
-    widths = [max(len(row[column]) for row in rows) for column in range(len(rows[0]) - 1)]
-    return "\n".join("  ".join([cell.ljust(width) for cell, width in zip(row, widths)] + [row[-1]]) for row in rows)
+    """Return rows of equal length as lines with aligned columns. Long cells are wrapped."""
+    rows = wrap_rows(rows)
+    widths = [max(map(len, column)) for column in zip(*rows)]
+    return "\n".join("  ".join(cell.ljust(width) for cell, width in zip(row, widths)).rstrip() for row in rows)
 
 
 def shorten_reasons(reasons: Sequence[str]) -> str:

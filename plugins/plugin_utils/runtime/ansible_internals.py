@@ -30,6 +30,8 @@ from ...module_utils.pipeline.types import Variables
 
 #: Before ansible-core 2.19, each string is a template unless it is marked, and output becomes a list or dictionary.
 TRUSTS_ALL_STRINGS = tuple(map(int, ansible_version.split(".")[:2])) < (2, 19)
+#: The same versions wrap a warning at the width of the terminal, or at 79 columns, unless it is ``formatted``.
+WRAPS_WARNINGS = TRUSTS_ALL_STRINGS
 _COLLECTION = "steadfast.ha"
 
 

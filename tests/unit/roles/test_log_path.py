@@ -11,7 +11,7 @@ from pathlib import Path
 
 
 def test_a_section_is_once_on_the_screen_and_once_in_the_log(project: Path, tmp_path: Path) -> None:
-    program = "from plugins.plugin_utils.output import print_section; print_section('Plan', 'restart')"
+    program = "from plugins.plugin_utils.runtime.output import print_section; print_section('Plan', 'restart')"
     environment = {**os.environ, "ANSIBLE_LOG_PATH": str(tmp_path / "log")}
     screen = subprocess.check_output([sys.executable, "-c", program], cwd=project, env=environment, text=True)
     for text in (screen, (tmp_path / "log").read_text()):

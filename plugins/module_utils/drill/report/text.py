@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ...catalogue.wrapping import wrap_rows
 from .formatting import explain_outage, find_longest_outage_us, format_headline, format_measure, format_verdict
 from .types import Report, Run
 
@@ -14,6 +15,7 @@ _ALWAYS_SHOWN = ("outage_us", "lost_sessions")
 
 def format_table(head: Sequence[str], rows: Sequence[Sequence[str]], right: Sequence[int] = ()) -> str:
     """Return a text table with a header. The columns with the indexes in ``right`` are right-aligned."""
+    head, *rows = wrap_rows([head, *rows])
     widths = [max(len(row[i]) for row in [head, *rows]) for i in range(len(head))]
 
     def format_row(cells: Sequence[str]) -> str:
