@@ -23,6 +23,9 @@ security_fixes:
   - checkup - a local user could keep the real Apache from being read, by an application whose name is not UTF-8.
 
 bugfixes:
+  - A sound cluster printed a warning in each run. Advice, accepted risks and most of what was not checked are now notes of verify.
+  - A remedy no longer advises a value that the inventory has, and names the role ``node`` where it needs that role.
+  - Messages and tables wrap at 120 columns. Commands to paste, paths and diffs stay whole.
   - >-
     redis_cluster - the stop of a master lost acknowledged writes if its replica still loaded. It now waits as long as the replica makes progress,
     within ``TimeoutStopSec``. If it gives up, that replica is not elected until it is in sync again. If that cannot be ensured, the journal says so.
