@@ -11,6 +11,7 @@ from typing import Any
 import pytest
 from module_utils.host.accounts import ROOT
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.planning.policy import list_notes
 from module_utils.pipeline.types import Request
 from module_utils.systems.redis_cluster.change.check import check_instance
 from module_utils.systems.redis_cluster.change.instance.validate import check_bind
@@ -49,13 +50,14 @@ def list_errors(**variables: Any) -> list[str]:
 
 
 def list_warnings(**variables: Any) -> list[str]:
-    """Return what the plan prints about the files. The advice is the last."""
-    return list_messages(decide_files(make_run(**variables)))
+    """Return the warnings about the files, and then the notes."""
+    decision = decide_files(make_run(**variables))
+    return [*list_messages(decision), *list_notes(decision.verdict)]
 
 
 def test_any_layout_that_the_server_reads_is_accepted(tmp_path: Path) -> None:
     warnings = list_warnings(**use_template(tmp_path, "config", MINIMAL))
-    assert "replica-migration-on" in warnings[-1]
+    assert "[advice: replica-migration-on" in "".join(warnings)
 
 
 def test_save_points_below_an_include_get_a_warning(tmp_path: Path) -> None:
