@@ -8,19 +8,17 @@ import time
 from collections.abc import Mapping
 from typing import ClassVar
 
-from ansible.utils.display import Display
-
 from ..module_utils.catalogue.output import format_findings, format_not_checked
 from ..module_utils.catalogue.rules.members import MEMBER_DRAINED
 from ..module_utils.pipeline.errors import ValidationError, format_list
 from ..module_utils.pipeline.planning.assessment import list_absent, verify_cluster
 from ..module_utils.pipeline.planning.baseline import HEALTHY, is_inherited
-from ..module_utils.pipeline.planning.policy import list_warnings
+from ..module_utils.pipeline.planning.policy import list_notes, list_warnings
 from ..module_utils.pipeline.planning.vips import qualify_summary
 from ..module_utils.pipeline.refusal import Verdict
 from ..module_utils.pipeline.types import AnyCluster
 from ..module_utils.pipeline.variables.options import Option
-from ..plugin_utils.runtime.output import INHERITED_OUTAGE
+from ..plugin_utils.runtime.output import INHERITED_OUTAGE, print_warning
 from ..plugin_utils.steps.clients import collect_clients
 from ..plugin_utils.steps.cluster import check_acceptance, collect_cluster
 from ..plugin_utils.steps.results import CLIENT, HEALTH, PLAN, STATE, HealthResult
@@ -71,10 +69,17 @@ class ActionModule(StepAction):
         findings = [finding.to_data() for finding in verdict.findings]
         drained = (MEMBER_DRAINED.name, self._get_drained_node())
         verdict.warnings = [finding for finding in verdict.warnings if (finding.rule, finding.host) != drained]
-        notes = [*list_warnings(verdict), *(f"{host} is absent, and was not checked" for host in list_absent(cluster))]
-        for message in notes:
-            Display().warning(message)
-        return {"verdict": "healthy", "msg": summary, "warned": notes, "notes": [], "findings": findings}
+        absent = [f"{host} is absent, and was not checked" for host in list_absent(cluster)]
+        warnings = [*list_warnings(verdict), *absent]
+        for message in warnings:
+            print_warning(message)
+        return {
+            "verdict": "healthy",
+            "msg": summary,
+            "warned": warnings,
+            "notes": list_notes(verdict),
+            "findings": findings,
+        }
 
     def _report_errors(self, cluster: AnyCluster, verdict: Verdict) -> HealthResult:
         problems = format_findings(verdict.errors)
@@ -90,10 +95,10 @@ class ActionModule(StepAction):
             return {"verdict": "again", "tries": TRIES, "wait": 0, "msg": "; ".join(problems)}
         # A warning may name the cause, such as a member that was stopped by hand.
         for warning in list_warnings(verdict):
-            Display().warning(warning)
+            print_warning(warning)
         baseline = PLAN.get(self.task_vars)["baseline"] if self.stage and not self.is_verifying else HEALTHY
         if all(is_inherited(finding, baseline) for finding in verdict.errors):
-            Display().warning(f"{self.title}: {INHERITED_OUTAGE}")
+            print_warning(f"{self.title}: {INHERITED_OUTAGE}")
             return {"verdict": "inherited", "msg": format_list("The cluster is changed, but not healthy.", problems)}
         transient = {rule.name for rule in self.system.rules if rule.is_transient}
         lasting = [finding for finding in verdict.errors if finding.rule not in transient]

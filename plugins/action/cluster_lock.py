@@ -12,12 +12,12 @@ from typing import Any, Optional, TypedDict
 from ansible import constants
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
-from ansible.utils.display import Display
 
 from ..module_utils.pipeline.operations.lock import DIRECTORY, Lock, parse_holder
 from ..plugin_utils.runtime.ansible_internals import get_command_option
 from ..plugin_utils.runtime.connection import watch_connection
 from ..plugin_utils.runtime.locks import is_kept, keep_lock, release_locks
+from ..plugin_utils.runtime.output import print_warning
 
 
 class TaskResult(TypedDict):
@@ -48,7 +48,7 @@ class ActionModule(ActionBase):
         except AnsibleConnectionFailure:
             return {"error": ""}
         except AnsibleError as error:
-            Display().warning(f"{host} has no lock against a second run: {error}")
+            print_warning(f"{host} has no lock against a second run: {error}")
             return {"error": ""}
         if holder:
             release_locks(arguments["hosts"])

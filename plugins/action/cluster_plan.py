@@ -12,18 +12,17 @@ import dataclasses
 from collections.abc import Mapping, Sequence
 from functools import partial
 
-from ansible.utils.display import Display
-
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors
 from ..module_utils.pipeline.inventory.members import check_all_present
 from ..module_utils.pipeline.plan import Plan
 from ..module_utils.pipeline.planning.assessment import decide_plan
 from ..module_utils.pipeline.planning.baseline import HEALTHY
 from ..module_utils.pipeline.planning.policy import list_warnings
-from ..module_utils.pipeline.refusal import RefusalError, Verdict, format_refusal
+from ..module_utils.pipeline.refusal import RefusalError, format_refusal
 from ..module_utils.pipeline.rendered_files import mask_secrets
 from ..module_utils.pipeline.types import AnyCluster
 from ..plugin_utils.runtime.local_files import check_local_files
+from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.steps.checks import read_validations
 from ..plugin_utils.steps.clients import collect_clients
 from ..plugin_utils.steps.cluster import collect_cluster, raise_host_errors
@@ -83,8 +82,7 @@ class ActionModule(StepAction):
         warnings = [*decision.warnings, *warnings]
         if self.request.verb:
             # A run that changes something ends with the health check, which warns of the rules.
-            accepted = Verdict(accepted=decision.verdict.accepted)
-            warnings += list_warnings(accepted if plan.ends_with_health else decision.verdict)
+            warnings += [] if plan.ends_with_health else decision.list_warnings()
             return print_verb_plan(self, plan, warnings, self._secrets)
         warnings += [*settings.list_warnings(cluster), *_check_programs(cluster, plan, files)]
         if self.is_check_mode:
@@ -123,9 +121,9 @@ class ActionModule(StepAction):
             return {"outcome": mask_secrets(format_list(headline, error.messages), self._secrets)}
         if isinstance(error, RefusalError):
             if self.task_vars.get("ansible_limit") and len(self.hosts) == 1:
-                Display().warning("This plan has one host. If group_by makes its group, --limit has hidden the others")
+                print_warning("This plan has one host. If group_by makes its group, --limit has hidden the others")
             for warning in list_warnings(error.verdict):
-                Display().warning(mask_secrets(warning, self._secrets))
+                print_warning(mask_secrets(warning, self._secrets))
         is_verb = "__cluster_verb" in self.task_vars
         headline = describe_earlier_steps(self) if is_verb else describe_changes(self._history.done)
         return {"error": mask_secrets(format_refusal(headline, error), self._secrets)}

@@ -9,7 +9,6 @@ from collections.abc import Mapping
 from typing import Any, ClassVar
 
 from ansible.errors import AnsibleError
-from ansible.utils.display import Display
 
 from ..module_utils.node.host_firewall import MANAGERS
 from ..module_utils.node.params import PlayInput
@@ -23,6 +22,7 @@ from ..plugin_utils.runtime.ansible_internals import list_extra_names
 from ..plugin_utils.runtime.local_files import check_local_files
 from ..plugin_utils.runtime.no_log import Result
 from ..plugin_utils.runtime.node_files import read_node_file
+from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.steps import prerequisites
 from ..plugin_utils.steps.footprints import build_footprint
 from ..plugin_utils.steps.lock import find_lock_error
@@ -90,14 +90,14 @@ class ActionModule(StepAction):
         raise_errors(check_removed_switches(roles, self.task_vars, self._templar.template))
         options = load_options(roles)
         for message in find_other_variables(self.system.name, self.task_vars.get, options):
-            Display().warning(message)
+            print_warning(message)
         names = [name for name in self.task_vars if name.startswith(tuple(f"{role}_" for role in roles))]
         # What is given with -e is meant for this run.
         refused = names if self.system.misspelt == "error" else list_extra_names(self)
         errors = find_misspelt([name for name in names if name in refused], options)
         raise_errors(f"{error} A variable of your own needs another name" for error in errors)
         for message in find_misspelt(names, options):
-            Display().warning(message)
+            print_warning(message)
         options = {**NODE_OPTIONS, **list_distribution_options(roles), **options}
         return resolve_variables(options, self.task_vars, self._templar.template)
 

@@ -11,8 +11,6 @@ import dataclasses
 from collections.abc import Sequence
 from typing import Any, Optional
 
-from ansible.utils.display import Display
-
 from ..module_utils.catalogue.facts import Machine
 from ..module_utils.catalogue.machine import build_query
 from ..module_utils.host.systemd import UnitReport
@@ -22,6 +20,7 @@ from ..module_utils.pipeline.render.templates import mask_diff
 from ..module_utils.pipeline.rendered_files import RenderedFile, mask_secrets
 from ..module_utils.pipeline.types import CommonState, CommonValidation, Host
 from ..module_utils.trust.files import format_refusal
+from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.steps import prerequisites
 from ..plugin_utils.steps.checks import NodeChecker
 from ..plugin_utils.steps.clients import ask_services
@@ -54,7 +53,7 @@ class ActionModule(StepAction):
         except ValidationError as error:
             return {"errors": [mask_secrets(message, [*secrets, *render.secrets]) for message in list_messages(error)]}
         for warning in render.warnings:
-            Display().warning(warning)
+            print_warning(warning)
         if self.needs_step("validate") and not self.is_verifying:
             result.update(self._validate(checker, host, result))
         return {**result, "_ansible_no_log": self.is_hidden}

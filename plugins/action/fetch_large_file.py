@@ -15,10 +15,10 @@ from typing import Any, Optional
 
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
-from ansible.utils.display import Display
 from ansible.utils.hashing import secure_hash
 
 from ..plugin_utils.runtime.no_log import run_hidden
+from ..plugin_utils.runtime.output import print_warning
 
 
 class ActionModule(ActionBase):
@@ -40,7 +40,7 @@ class ActionModule(ActionBase):
         checksum = run_module("stat", checksum_algorithm="sha256", get_mime=False)["stat"].get("checksum")
         login = self._low_level_execute_command(f"test -e {shlex.quote(source)} && id -u", sudoable=False)
         if login["rc"]:
-            Display().warning(
+            print_warning(
                 f"The login user cannot reach {source}, so the file passes through the memory of the controller. "
                 "To avoid that, give root a TMPDIR that this user may enter"
             )

@@ -8,8 +8,6 @@ import time
 from collections.abc import Mapping
 from typing import ClassVar, TypedDict
 
-from ansible.utils.display import Display
-
 from ..module_utils.pipeline.types import Variables
 from ..module_utils.pipeline.variables.options import Option
 from ..module_utils.systems.keepalived.change.synchronized import (
@@ -20,6 +18,7 @@ from ..module_utils.systems.keepalived.change.synchronized import (
     choose_reload_time,
     judge_cancellation,
 )
+from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.steps.results import PLAN, Registered
 from ..plugin_utils.steps.step import StepAction
 from ..plugin_utils.variables.resolve import to_builtin
@@ -66,5 +65,5 @@ class ActionModule(StepAction):
         cancelled = {host: result["stdout"] == "cancelled" for host, result in answers.items() if result.get("stdout")}
         must_load, message = judge_cancellation(hosts, timers, moment, cancelled)
         if must_load:
-            Display().warning(message)
+            print_warning(message)
         return {"error": "" if must_load else message}

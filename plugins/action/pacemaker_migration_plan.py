@@ -7,9 +7,9 @@ from __future__ import annotations
 from typing import Any, Optional
 
 from ansible.plugins.action import ActionBase
-from ansible.utils.display import Display
 
 from ..module_utils.systems.pacemaker.verbs.migration.plan import FIRST_STEPS, Decision, Situation, decide_step
+from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.variables.resolve import to_builtin
 
 _OPTIONS = {
@@ -34,5 +34,5 @@ class ActionModule(ActionBase):
         situation = Situation(arguments["members"], arguments["absent"], reports, bool(self._task.check_mode))
         decision = decide_step(arguments["goal"], last, situation)
         if decision["warning"]:
-            Display().warning(decision["warning"])
+            print_warning(decision["warning"])
         return {"decision": decision}

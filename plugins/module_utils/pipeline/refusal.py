@@ -24,6 +24,8 @@ class Verdict:
     #: those that ``ha_accept`` names
     accepted: list[Finding] = field(default_factory=list)
     not_checked: list[NotChecked] = field(default_factory=list)
+    #: those of ``not_checked`` that are about the rendered files, and not usual
+    not_checked_in_change: list[NotChecked] = field(default_factory=list)
 
     @property
     def findings(self) -> list[Finding]:

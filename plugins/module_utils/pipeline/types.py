@@ -189,6 +189,8 @@ class Cluster(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     values: Mapping[str, ValuesT] = field(default_factory=dict)
     configs: Mapping[str, ConfigT] = field(default_factory=dict)
     validations: Mapping[str, ValidationT] = field(default_factory=dict)
+    #: by their full names, with those of ``node_*`` that are known. No remedy advises what they have.
+    variables: Mapping[str, Variables] = field(default_factory=dict)
     #: Only for the step plan: each host as it will be when it gets the rendered files.
     machines: Mapping[str, Machine] = field(default_factory=dict)
     #: Only for the step values: the system's inventory variables of all hosts outside of this run, without the prefix.

@@ -64,7 +64,9 @@ def collect_cluster(action: StepAction, states: Optional[Mapping[str, Variables]
     absent = [member for host_params in params.values() for member in host_params["absent_members"]]
     if not action.request.verb or action.system.verbs[action.request.verb].needs_all_members:
         raise_errors(check_all_present(action.system.name, members, absent, list(params)))
-    return Cluster(members, params, {host: to_builtin(states[host]) for host in params}, request=action.request)
+    states = {host: to_builtin(states[host]) for host in params}
+    variables = {host: results[host]["variables"] for host in params}
+    return Cluster(members, params, states, variables=variables, request=action.request)
 
 
 def read_inventory(action: StepAction, excluded: Collection[str]) -> dict[str, Variables]:

@@ -8,14 +8,13 @@ import contextlib
 from typing import TypedDict
 
 from ansible.errors import AnsibleError
-from ansible.utils.display import Display
 
 from ...module_utils.host.process import poll
 from ...module_utils.node import health
 from ...module_utils.node.request import list_requested
 from ...module_utils.node.types import Params, State
 from ...module_utils.pipeline.errors import format_list
-from ..runtime.output import print_section
+from ..runtime.output import print_section, print_warning
 from ..variables.resolve import to_builtin
 from .prerequisites import read_node_state
 from .results import HOST, NODE_STATE
@@ -66,6 +65,6 @@ def judge_nodes(action: StepAction, *, is_strict: bool) -> NodeHealth:
         print_section("Nodes", summary)
     for problem in problems:
         if problem not in fatal:
-            Display().warning(problem)
+            print_warning(problem)
     error = format_list("The nodes are not healthy.", fatal) if fatal else ""
     return {"error": error, "summary": summary, "hosts": action.hosts}

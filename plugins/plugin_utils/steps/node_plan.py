@@ -22,7 +22,7 @@ from ...module_utils.pipeline.refusal import RefusalError, format_refusal
 from ...module_utils.pipeline.render.diffs import format_diffs
 from ..runtime.ansible_internals import list_extra_names
 from ..runtime.inventory import open_inventory
-from ..runtime.output import CHECK_MODE_OUTCOME, print_section
+from ..runtime.output import CHECK_MODE_OUTCOME, print_section, print_warning
 from ..variables.acceptance import check_accepted_names, read_acceptance
 from .checks import read_validations
 from .cluster import raise_host_errors
@@ -81,7 +81,7 @@ def _decide(action: StepAction, nodes: NodeCluster) -> Plan:
     verdict = judge_plan(Results(), Results(), [*list_gate_findings(nodes), *plan.findings], acceptance)
     warnings += [f"not checked until the network has changed: {message}" for message in postponed]
     for warning in (*warnings, *list_warnings(verdict), *plan.warnings):
-        Display().warning(warning)
+        print_warning(warning)
     if errors or verdict.errors:
         raise RefusalError(verdict.errors, acceptance, errors, CONSENTS, verdict)
     return plan

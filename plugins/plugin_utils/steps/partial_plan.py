@@ -4,12 +4,11 @@
 
 from __future__ import annotations
 
-from ansible.utils.display import Display
-
 from ...module_utils.catalogue.output import format_findings
 from ...module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors
 from ...module_utils.pipeline.inventory.members import format_whole_cluster_advice
 from ...module_utils.pipeline.planning.assessment import verify_cluster
+from ..runtime.output import print_warning
 from .clients import collect_clients
 from .cluster import collect_cluster
 from .results import FILES, VALUES
@@ -31,7 +30,7 @@ def check_batch(action: StepAction) -> str:
     if errors and unread and is_built and not action.is_own_playbook:
         outcome = f"Nothing was changed or compared, because {', '.join(unread)} cannot be read. {notice}"
         outcome += f" It may have no standby now: run steadfast.ha.{name}_verify."
-        Display().warning(outcome)
+        print_warning(outcome)
         return outcome
     if errors:
         raise ValidationError(*errors, f"{left_out}. {format_whole_cluster_advice(name)}")
@@ -52,5 +51,5 @@ def check_batch(action: StepAction) -> str:
     if problems and action.is_own_playbook:
         raise ValidationError(f"The {name} cluster is not healthy", *problems)
     if problems:
-        Display().warning(format_list(f"The {name} cluster is not healthy.", problems))
+        print_warning(format_list(f"The {name} cluster is not healthy.", problems))
     return f"Nothing to do on {', '.join(hosts)}. {notice}"

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from functools import partial
 
 from ansible.utils.display import Display
 
@@ -17,7 +18,7 @@ from ...module_utils.pipeline.planning.vips import qualify_summary
 from ...module_utils.pipeline.render.diffs import format_diffs
 from ...module_utils.pipeline.rendered_files import mask_secrets
 from ...module_utils.pipeline.types import AnyCluster
-from ..runtime.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, print_section
+from ..runtime.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, print_section, print_warning
 from .footprints import list_footprints
 from .history import History
 from .results import FilesResult, PlanResult
@@ -50,7 +51,7 @@ class RunPlan:
     def print(self, warnings: Sequence[str], files: Mapping[str, FilesResult], secrets: Sequence[str]) -> None:
         """Print warnings, diffs, the health before the run, and the table of steps."""
         for warning in (*warnings, *self._decision.list_warnings(), *self._decision.plan.warnings):
-            Display().warning(mask_secrets(warning, secrets))
+            print_warning(mask_secrets(warning, secrets))
         title = f"Plan: {self._action.title}{', further steps' if self._history.last_plan else ''}"
         paragraphs = [] if self._history.last_plan else self._list_paragraphs(files)
         rows = merge_steps(self._history.select_new(self.install_steps))
@@ -61,7 +62,7 @@ class RunPlan:
             rows += merge_steps(self._history.select_new(self._settings.last_steps))
         elif paragraphs and (steps := self._list_config_steps()):
             paragraphs.append(f"{len(steps)} more steps are left out. They need the tag config.")
-        paragraphs.append(format_steps(rows) if rows else "")
+        paragraphs.append(format_steps(rows, partial(mask_secrets, secrets=secrets)) if rows else "")
         print_section(title, *(mask_secrets(text, secrets) for text in paragraphs))
 
     def _list_config_steps(self) -> list[Step]:
@@ -92,7 +93,7 @@ class RunPlan:
         is_unhealthy = bool(self._decision.health.errors)
         is_busy = self._has_work or bool(self._history.last_plan)
         if is_unhealthy and not (is_busy or action.is_own_playbook):
-            Display().warning(f"{action.title}: {INHERITED_OUTAGE}")
+            print_warning(f"{action.title}: {INHERITED_OUTAGE}")
         is_configuring = "config" in action.tags
         must_fail = plan.ends_with_health and is_unhealthy and action.is_own_playbook
         result: PlanResult = {

@@ -6,13 +6,12 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Sequence
-
-from ansible.utils.display import Display
+from functools import partial
 
 from ...module_utils.pipeline.errors import ValidationError
 from ...module_utils.pipeline.plan import Plan, Step, format_steps, merge_steps
 from ...module_utils.pipeline.rendered_files import mask_secrets
-from ..runtime.output import print_section
+from ..runtime.output import print_section, print_warning
 from ..variables.resolve import to_builtin
 from .results import PLAN, PlanResult
 from .step import StepAction
@@ -26,15 +25,19 @@ def print_verb_plan(action: StepAction, plan: Plan, warnings: Sequence[str], sec
     steps = [dataclasses.replace(step, reason=mask_secrets(step.reason, secrets)) for step in plan.steps]
     warnings = [mask_secrets(warning, secrets) for warning in (*warnings, *plan.warnings)]
     for warning in warnings:
-        Display().warning(warning)
+        print_warning(warning)
     title = f"Plan: {action.title} {request.verb}{', further steps' if earlier_steps else ''}"
-    table = format_steps(steps if plan.turns else merge_steps(steps)) if steps else ""
+    table = (
+        format_steps(steps if plan.turns else merge_steps(steps), partial(mask_secrets, secrets=secrets))
+        if steps
+        else ""
+    )
     print_section(title, mask_secrets(plan.report, secrets), table or ("" if earlier_steps else "Nothing to do."))
     if plan.consent and not request.confirm:
         message = f"{plan.consent.rstrip('.')}. To agree, add -e ha_confirm=yes"
         if not is_check:
             raise ValidationError(message)
-        Display().warning(message)
+        print_warning(message)
     return {
         **describe_plan(plan),
         "changes": plan.changes and not is_check,

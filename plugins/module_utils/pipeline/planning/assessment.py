@@ -17,7 +17,7 @@ from ..plan import Plan
 from ..refusal import RefusalError, Verdict
 from ..system import AnySystem
 from ..types import AnyCluster, CommonState
-from .policy import judge_health, judge_plan, list_warnings
+from .policy import fit_remedies, judge_health, judge_plan, list_warnings
 
 AnyFacts = Facts[Any, Any]
 
@@ -39,7 +39,8 @@ class Decision:
     def list_warnings(self) -> list[str]:
         """Return the warnings of the rules. What makes the cluster unhealthy now is shown with the plan instead."""
         others = [finding for finding in self.verdict.warnings if finding not in self.health.errors]
-        return list_warnings(replace(self.verdict, warnings=others))
+        gaps = self.verdict.not_checked_in_change if self.plan.steps else []
+        return list_warnings(replace(self.verdict, warnings=others, not_checked_in_change=gaps))
 
 
 def collect_facts(
@@ -89,7 +90,8 @@ def verify_cluster(system: AnySystem, cluster: AnyCluster, clients: Optional[Cli
         running = {host: state for host, state in cluster.states.items() if state["running"]}
         missing = {host: system.list_missing(cluster.params[host], state) for host, state in running.items()}
     facts = collect_facts(system, cluster.states, absent=list_absent(cluster), clients=clients, missing=missing)
-    return judge_health(apply_rules(system.rules, facts), cluster.request.acceptance)
+    verdict = judge_health(apply_rules(system.rules, facts), cluster.request.acceptance)
+    return fit_remedies(system, verdict, cluster.variables)
 
 
 def decide_plan(
@@ -124,10 +126,12 @@ def decide_plan(
     new_hosts = _list_new_hosts(cluster, plan)
     running = _apply_before(system, cluster, new_hosts, clients)
     verdict = judge_plan(planned, running, [*gates, *(plan.findings if plan else ())], acceptance)
+    verdict = fit_remedies(system, verdict, cluster.variables)
     if plan is None or messages or verdict.errors:
         consents = [*consents, *(gate.name for gate in system.gates if gate.refusal == "consent")]
         raise RefusalError(verdict.errors, acceptance, messages, consents, verdict)
-    return Decision(plan, verdict, judge_health(running, acceptance), new_hosts, warnings)
+    health = fit_remedies(system, judge_health(running, acceptance), cluster.variables)
+    return Decision(plan, verdict, health, new_hosts, warnings)
 
 
 def _collect_errors(step: Callable[[], Any], messages: list[str], gates: list[Finding]) -> Any:

@@ -4,13 +4,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
+from dataclasses import replace
 
 from ...catalogue.acceptance import Acceptance
 from ...catalogue.finding import Finding
 from ...catalogue.output import format_findings, format_not_checked
+from ...catalogue.remedy import Variables, fit_remedy
 from ...catalogue.rule import Results
 from ..refusal import Verdict
+from ..system import AnySystem
 
 
 def judge_plan(planned: Results, running: Results, gates: Sequence[Finding], acceptance: Acceptance) -> Verdict:
@@ -29,6 +32,7 @@ def judge_plan(planned: Results, running: Results, gates: Sequence[Finding], acc
         if finding.rule not in planned.applied:
             _add(verdict, finding, acceptance, is_error=False)
     verdict.not_checked += planned.not_checked
+    verdict.not_checked_in_change += [gap for gap in planned.not_checked if not gap.is_usual]
     verdict.not_checked += [gap for gap in running.not_checked if gap.rule not in planned.applied]
     return verdict
 
@@ -46,18 +50,26 @@ def judge_health(results: Results, acceptance: Acceptance) -> Verdict:
     return verdict
 
 
+def fit_remedies(system: AnySystem, verdict: Verdict, variables: Variables) -> Verdict:
+    """Return the verdict with remedies that advise no value which the inventory has already."""
+    advises = {rule.name: rule.advises for rule in system.rules} | {gate.name: gate.advises for gate in system.gates}
+    errors = [fit_remedy(finding, advises.get(finding.rule, ()), variables) for finding in verdict.errors]
+    warnings = [fit_remedy(finding, advises.get(finding.rule, ()), variables) for finding in verdict.warnings]
+    return replace(verdict, errors=errors, warnings=warnings)
+
+
 def list_warnings(verdict: Verdict) -> list[str]:
-    """Return the messages for all but the errors. Advice, and gaps that are usual, share one with only their names."""
-    messages = format_findings(finding for finding in verdict.warnings if finding.level != "advice")
-    messages += format_not_checked(gap for gap in verdict.not_checked if not gap.is_usual)
-    if accepted := _join_names(finding.name for finding in verdict.accepted):
-        messages.append(f"Accepted by ha_accept: {accepted}")
-    advice = _join_names(finding.rule for finding in verdict.warnings if finding.level == "advice")
-    gaps = _join_names(gap.rule for gap in verdict.not_checked if gap.is_usual)
-    if advice or gaps:
-        parts = [advice and f"Advice: {advice}", gaps and f"Not checked: {gaps}", "See steadfast.ha.checkup"]
-        messages.append(". ".join(filter(None, parts)))
-    return messages
+    """Return what a run warns of: risks that are not accepted, and what is unknown about the change or the clients."""
+    risks = format_findings(finding for finding in verdict.warnings if finding.level != "advice")
+    return risks + format_not_checked([*verdict.not_checked_in_change, *verdict.unverified])
+
+
+def list_notes(verdict: Verdict) -> list[str]:
+    """Return what verify prints as plain text: all that is neither an error nor a warning."""
+    advice = format_findings(finding for finding in verdict.warnings if finding.level == "advice")
+    gaps = format_not_checked(gap for gap in verdict.not_checked if not gap.hides_service)
+    accepted = format_findings(replace(finding, remedy="", command="") for finding in verdict.accepted)
+    return [*advice, *gaps, *(f"Accepted by ha_accept: {message}" for message in accepted)]
 
 
 def _is_refused(finding: Finding, is_new: bool) -> bool:
@@ -76,7 +88,3 @@ def _add(verdict: Verdict, finding: Finding, acceptance: Acceptance, *, is_error
         verdict.errors.append(finding)
     else:
         verdict.warnings.append(finding)
-
-
-def _join_names(names: Iterable[str]) -> str:
-    return ", ".join(dict.fromkeys(names))
