@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import contextlib
 import json
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import ClassVar, TypedDict
 
 from ansible.errors import AnsibleError
@@ -46,7 +46,7 @@ class ActionModule(StepAction):
     }
 
     def run_step(self) -> Arguments:
-        steps = {
+        steps: dict[str, Callable[[], Arguments]] = {
             "chores": self._find_chores,
             "member": self._find_members,
             "read": self._read_host,
@@ -83,7 +83,7 @@ class ActionModule(StepAction):
             return result
         return {**result, "node_members": hosts}
 
-    def _read_host(self) -> HostResult:
+    def _read_host(self) -> Arguments:
         facts = self.gather_missing_facts(prerequisites.FACTS)
         try:
             variables = prerequisites.resolve_node_variables(self)
@@ -96,7 +96,7 @@ class ActionModule(StepAction):
             node = prerequisites.read_node(self, variables, prerequisites.describe_play(self, names))
         except ValidationError as error:
             return {**facts, "errors": list_messages(error)}
-        return {**facts, "node": node, "errors": [], "_ansible_no_log": self.is_hidden}
+        return {**facts, **HostResult(node=node, errors=[], _ansible_no_log=self.is_hidden)}
 
     def _compute_values(self) -> ValuesResult:
         try:

@@ -20,7 +20,7 @@ class History:
     def __init__(self, action: StepAction) -> None:
         part = action.task_vars.get("cluster_done")
         #: the last plan of this run; empty at first
-        self.last_plan: PlanResult = to_builtin(PLAN.get(action.task_vars)) if part else {}
+        self.last_plan: PlanResult = to_builtin(PLAN.get(action.task_vars) if part else {})
         self.done = self.last_plan["done_after"][str(part)] if part else []
 
     def select_new(self, steps: Iterable[Step]) -> list[Step]:

@@ -35,8 +35,8 @@ def check_batch(action: StepAction) -> str:
     if errors:
         raise ValidationError(*errors, f"{left_out}. {format_whole_cluster_advice(name)}")
     validations = {host: result["validation"] for host, result in files.items()}
-    settings = {host: result["node"]["validation"] for host, result in files.items() if "node" in result}
-    pending = [host for host in files if validations[host]["is_pending"] or settings.get(host, {}).get("is_pending")]
+    unprepared = [host for host, result in files.items() if "node" in result and result["node"]["config"]["changes"]]
+    pending = [host for host in files if validations[host]["is_pending"] or host in unprepared]
     if pending:
         reason = f"{', '.join(pending)}: a change is needed, and that takes all members. But {left_out}"
         raise ValidationError(

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from ...module_utils.catalogue.machine import subtract_clock
-from ...module_utils.pipeline.types import Arguments, StateQuery, Variables
+from ...module_utils.pipeline.types import Arguments, CommonParams, StateQuery
 from ..runtime.no_log import Result
 from ..variables.resolve import to_builtin
 from .results import SCOPES
@@ -19,7 +19,9 @@ from .step import StepAction
 USUAL_PARTS = ("files", "runtime", "machine")
 
 
-def read_state(action: StepAction, params: Variables, parts: Sequence[str], expected: Arguments, wait: float) -> Result:
+def read_state(
+    action: StepAction, params: CommonParams, parts: Sequence[str], expected: Arguments, wait: float
+) -> Result:
     """Return the result of the module, also if it has failed. It may show secrets of a user's template.
 
     ``expected`` are more arguments for the module. It waits up to ``wait`` seconds until the node has no problems.

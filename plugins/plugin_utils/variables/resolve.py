@@ -19,10 +19,12 @@ from ...module_utils.pipeline.variables.other_roles import check_other_shape
 
 ROLES = Path(__file__).parents[3] / "roles"
 
-#: The variables of the role node that the systems read, if they are set.
+#: The ``node_*`` variables that the checks and the remedies of the systems read.
 NODE_OPTIONS: dict[str, Option] = {
     "node_cluster_address": {"type": "raw"},
     "node_manage_firewall": {"type": "bool"},
+    "node_manage_hostname": {"type": "bool"},
+    "node_stagger_updates": {"type": "bool"},
     "node_services": {"type": "dict"},
 }
 #: What Ansible puts before the error of one of our filters, which names the user's variable itself.
