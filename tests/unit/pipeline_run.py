@@ -22,6 +22,7 @@ from module_utils.pipeline.errors import ValidationError, group_by_message, rais
 from module_utils.pipeline.planning.assessment import Decision, decide_plan
 from module_utils.pipeline.system import System
 from module_utils.pipeline.types import Cluster, Host, HostInput, Request
+from role_tasks import list_tasks
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -125,7 +126,11 @@ def decide(system: System[Any, Any, Any, Any, Any], cluster: AnyCluster) -> Deci
     """Do what the action cluster_plan does. The machines are those of the states, unless the cluster has others."""
     machines = {host: state["machine"] for host, state in cluster.states.items() if "machine" in state}
     errors = group_by_message({host: entry.get("errors", ()) for host, entry in cluster.validations.items()})
-    return decide_plan(system, dataclasses.replace(cluster, machines=cluster.machines or machines), None, errors)
+    decision = decide_plan(system, dataclasses.replace(cluster, machines=cluster.machines or machines), None, errors)
+    if cluster.request.verb != "uninstall":
+        # It fails if the task files of the role cannot carry out this plan.
+        list_tasks(system.name, decision.plan, cluster.request.verb)
+    return decision
 
 
 def list_messages(decision: Decision) -> list[str]:

@@ -162,10 +162,8 @@ class ClusterModel:
         actions: list[tuple[str, Any]] = []
         for turn in plan.turns:
             hosts = list(turn.hosts.values())
-            actions += [("drain", entry["names"]) for entry in hosts if turn.tasks == ["drain"]]
-            actions += [
-                ("stop", (entry["host"], entry["names"], [])) for entry in hosts if turn.tasks == ["remove_instances"]
-            ]
+            actions += [("drain", entry["names"]) for entry in hosts if turn.kind == "drain"]
+            actions += [("stop", (entry["host"], entry["names"], [])) for entry in hosts if turn.kind == "removal"]
             restarts = [(entry["restart"]["host"], entry["restart"]) for entry in hosts if "restart" in entry]
             actions += [("stop", (host, entry["start"] + entry["remove"], entry["start"])) for host, entry in restarts]
             actions += [("load", entry[key]) for entry in hosts for key in ("step", "step_on_success") if key in entry]

@@ -34,6 +34,7 @@ from module_utils.systems.tomcat.config.catalina.parser import parse_environment
 from module_utils.systems.tomcat.read import drains, status
 from module_utils.systems.tomcat.read.state import Query, read_state
 from module_utils.systems.tomcat.system import TOMCAT
+from role_tasks import list_turn_tasks
 from steadfast_lab.tomcat import ensure_archive
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "unit"))
@@ -245,9 +246,9 @@ class Site:
         poll(lambda: not any(member.busy for member in read_own()), bool, arguments["drain_seconds"], 0.1)
 
     def apply(self, plan: Plan) -> None:
-        for turn in plan.turns:
+        for turn, (task,) in zip(plan.turns, list_turn_tasks("tomcat", plan)):
             for host, arguments in turn.hosts.items():
-                assert self.run_task(turn.tasks[0], host, arguments) == ""
+                assert self.run_task(task, host, arguments) == ""
         self.variables = self.planned
         for host, node in self.nodes.items():
             node.expected = self.cluster.configs[host]["expected"]

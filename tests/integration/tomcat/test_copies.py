@@ -26,7 +26,7 @@ def open_session(site: Any, route: str, query: str) -> Iterator[str]:
 
 
 def test_an_object_that_cannot_be_copied_after_the_plan_stops_the_next_turn(site: Any) -> None:
-    turn = next(turn for turn in site.plan(environment={"GATE": "yes"}).turns if turn.tasks == ["wait_members"])
+    turn = next(turn for turn in site.plan(environment={"GATE": "yes"}).turns if turn.kind == "copies")
     with open_session(site, "app1", "unserializable"):
         for host, reason in (("app1", "java.lang.Object is not serializable"), ("app2", "lacks attributes in 1")):
             refusal = site.run_task("wait_members", host, turn.hosts[host], timeout_s=0)
@@ -52,7 +52,7 @@ def test_a_version_is_removed_only_after_its_sessions_have_ended(site: Any) -> N
 def test_a_version_that_cannot_read_the_sessions_is_rolled_back(site: Any) -> None:
     with open_session(site, "app1", "bits") as cookie:
         plan = site.plan(environment={"JAVA_OPTS": "-Djdk.serialFilter=!java.util.BitSet"})
-        restart = next(turn for turn in plan.turns if turn.tasks == ["restart"])
+        restart = next(turn for turn in plan.turns if turn.kind == "instance")
         failure = site.run_task("restart", "app1", restart.hosts["app1"])
         assert "runs as it did before" in failure
         assert failure.endswith("-e ha_accept=sessions-not-copied:/shop")

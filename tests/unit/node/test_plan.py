@@ -16,11 +16,14 @@ from hypothesis import strategies as st
 from module_utils.host.process import HostError
 from module_utils.node import apply, health
 from module_utils.node.blocks import BEGIN, END, append_block, remove_block, split_block
+from module_utils.node.plan import list_first_steps
 from module_utils.node.prerequisites import managers, members, networks, table, updates
 from module_utils.pipeline.errors import ValidationError
-from node_plans import EVERY_GATE, make_plan, plan_hosts, simulate_run
+from module_utils.pipeline.types import Cluster
+from node_plans import EVERY_GATE, make_plan, plan_hosts, run_steps, simulate_run
 from node_platforms import SPEC, build_params, build_state, render_files
 from pipeline_run import collection_errors, load_options, resolve_variables
+from role_tasks import list_node_tasks
 
 ALL = SPEC["variables"]
 HOSTS_AND_TRUST = {"manage_hosts": True, "manage_ssh_trust": True}
@@ -45,8 +48,8 @@ def test_plans_and_table_are_as_rendered() -> None:
 
 
 def test_nothing_is_done_unless_it_is_asked_for(state: dict[str, Any]) -> None:
-    assert make_plan(state).tasks == []
-    assert make_plan(state, manage_hosts=True).tasks == ["apply"]
+    assert list_node_tasks(make_plan(state)) == []
+    assert list_node_tasks(make_plan(state, manage_hosts=True))[-1] == "configure_node"
 
 
 @pytest.mark.parametrize("platform", SPEC["platforms"])
@@ -185,7 +188,7 @@ def test_no_flag_cuts_a_link_of_a_running_cluster(state: dict[str, Any], text: s
     simulate_run(state, **CLUSTER_NETWORK)
     state["links"]["eth1"]["addresses"] = ["10.0.0.1/24"]
     state["used_by"] = {"x": networks.find_named_links("bcast eth0", state["links"])}
-    assert "network" in make_plan(state, accept=EVERY_GATE, **variables).tasks
+    assert "network" in list_node_tasks(make_plan(state, accept=EVERY_GATE, **variables))
     state["used_by"] = {"x": networks.find_named_links(text, state["links"])}
     with pytest.raises(ValidationError, match="x uses eth1"):
         make_plan(state, accept=EVERY_GATE, **variables)
@@ -200,7 +203,7 @@ def test_our_disk_stays_ours_with_data_on_it(state: dict[str, Any]) -> None:
     state["disks"] = {"36a": dict(DISK)}
     simulate_run(state, **SHARED_DISK)
     state["disks"]["36a"].update(content="xfs", is_busy=True)
-    assert make_plan({**state, "disk_names": ["data"]}, **SHARED_DISK).tasks == []
+    assert list_node_tasks(make_plan({**state, "disk_names": ["data"]}, **SHARED_DISK)) == []
     with pytest.raises(ValidationError, match="is in use"):
         make_plan(state, accept=EVERY_GATE)
 
@@ -346,11 +349,12 @@ def test_the_full_host_name_stays(state: dict[str, Any]) -> None:
 @pytest.mark.parametrize("time", [{"source": "", "offset": None}, {"source": "x", "offset": -0.6}])
 def test_a_wrong_time_stops_a_new_cluster_but_no_repair(state: dict[str, Any], time: dict[str, Any]) -> None:
     needs = {"pacemaker": {"time": True}}
-    assert make_plan({**state, "is_container": True}, needs=needs).tasks == []
+    assert list_node_tasks(make_plan({**state, "is_container": True}, needs=needs)) == []
     assert simulate_run(state, needs=needs)["time"]["commands"] == []
-    assert make_plan({**state, "time": time}, needs=needs).tasks == ["check_health"]
+    new = make_plan({**state, "time": time}, needs=needs)
+    assert (new.steps, list_node_tasks(new)[-1]) == ([], "check_node")
     repair = make_plan({**state, "time": time, "daemons": ["corosync.service"]}, needs=needs)
-    assert (repair.tasks, len(repair.warnings)) == ([], 1)
+    assert (list_node_tasks(repair), len(repair.warnings)) == ([], 1)
 
 
 def test_the_plan_names_the_time_daemon_whose_package_goes(state: dict[str, Any]) -> None:
@@ -402,19 +406,20 @@ def test_an_interrupted_change_is_repeated(
     monkeypatch.setattr(apply, "RECORD", str(tmp_path / "record"))
     change = simulate_run(state, stagger_updates=True)["updates"]
     apply.apply_change(lambda _command: (0, "", ""), {**change, "files": {}})
-    assert make_plan({**state, "record": apply.read_record()}, stagger_updates=True).tasks == []
+    assert list_node_tasks(make_plan({**state, "record": apply.read_record()}, stagger_updates=True)) == []
     with pytest.raises(HostError, match="failed: no"):
         apply.apply_change(lambda _command: (1, "", "no"), {**change, "files": {}})
-    assert "apply" in make_plan({**state, "record": apply.read_record()}, stagger_updates=True).tasks
+    assert make_plan({**state, "record": apply.read_record()}, stagger_updates=True).details["pending"] == ["updates"]
 
 
 def test_a_refusal_after_the_network_change_names_it_and_no_later_step(state: dict[str, Any]) -> None:
     state["files"][members.HOST_KEY] = KEYS[members.HOST_KEY]
-    plan = make_plan(state, **CLUSTER_NETWORK, **HOSTS_AND_TRUST)
-    assert plan.tasks[0] == "network"
-    assert "replan" in plan.tasks
-    assert plan.package_steps[0] == plan.steps[0]
-    assert len(plan.package_steps) < len(plan.steps)
+    plan, configs = run_steps(state, **CLUSTER_NETWORK, **HOSTS_AND_TRUST)
+    assert list_node_tasks(plan)[:2] == ["lock_cluster", "network"]
+    assert "plan" in list_node_tasks(plan)
+    first_steps = list_first_steps(Cluster(["a"], {}, {}, configs=configs))
+    assert first_steps[0] == plan.steps[0]
+    assert len(first_steps) < len(plan.steps)
 
 
 @pytest.mark.parametrize(("is_up", "advice"), [(True, "Check its cable"), (False, "ip link set eth1 up")])

@@ -18,6 +18,7 @@ from module_utils.pipeline.refusal import RefusalError
 from module_utils.pipeline.types import OtherCluster, Request
 from pacemaker_simulator import Simulator
 from pipeline_run import ROOT, consent, decide
+from role_tasks import list_tasks, list_turn_tasks
 from tomcat_model import ClusterModel, make_inventory
 
 
@@ -59,7 +60,8 @@ SHRINK = {
 
 def list_removals(system: str, cluster: Any) -> list[str]:
     plan = decide(SYSTEMS[system], cluster).plan
-    return [name for entry in (plan, *plan.turns) for name in entry.tasks if name.startswith("remove_")]
+    lists = (list_tasks(system, plan), *list_turn_tasks(system, plan))
+    return [name for names in lists for name in names if name.startswith("remove_")]
 
 
 def move_away(cluster: Any, *accepted: str) -> Any:
@@ -138,7 +140,7 @@ def test_the_vip_of_a_former_master_ends_unless_it_is_down() -> None:
 def test_a_standalone_redis_ends_when_it_leaves() -> None:
     run = redis_world.make_run(mode="standalone", leaving=["n1:7001"])
     instance = run.states["n1"]["other_instances"]["7001"] = run.states["n1"]["instances"].pop("7001")
-    assert "retire" in redis_world.decide_files(run).plan.tasks
+    assert "retire" in list_tasks("redis_cluster", redis_world.decide_files(run).plan)
     instance["running"] = True
     with pytest.raises(RefusalError, match="service-ends:n1:7001"):
         redis_world.decide_files(run)

@@ -14,6 +14,7 @@ from module_utils.systems.elasticsearch.config.settings import ALLOCATION, EXCLU
 from module_utils.systems.elasticsearch.read.view import NO_VIEW
 from module_utils.systems.elasticsearch.rules.shards import MOVING, NO_PLACE, STUCK, VERSION
 from pipeline_run import ROOT
+from role_tasks import list_tasks
 
 
 def make_empty_nodes(hosts: list[str] = HOSTS, **variables: Any) -> FakeCluster:
@@ -32,20 +33,14 @@ def read_refusal(cluster: FakeCluster) -> str:
 
 def test_every_node_is_tested_first_and_the_master_restarts_last() -> None:
     plan = FakeCluster().plan()
-    assert plan.tasks == ["stage", "rolling", "finish"]
+    assert list_tasks("elasticsearch", plan) == ["stage", "rolling", "finish"]
     assert (plan.details["tested"], list_turns(plan)) == (HOSTS, ["es2", "es3", "es1"])
 
 
 def test_only_the_allocation_limit_of_the_role_is_removed() -> None:
     for value, tasks in ((LIMIT, ["allow_allocation"]), ("primaries", [])):
-        assert (
-            FakeCluster()
-            .update_validations(action="none")
-            .update_states(cluster_settings={ALLOCATION: value})
-            .plan()
-            .tasks
-            == tasks
-        )
+        cluster = FakeCluster().update_validations(action="none").update_states(cluster_settings={ALLOCATION: value})
+        assert list_tasks("elasticsearch", cluster.plan()) == tasks
     assert "replicas back" in read_refusal(
         FakeCluster().update_states(cluster_settings={ALLOCATION: "none"}, copies={"a": 2})
     )
@@ -83,7 +78,7 @@ def test_a_cluster_with_more_replicas_than_nodes_is_healthy_and_can_be_changed(s
     cluster = FakeCluster(HOSTS[:size]).update_states(unassigned=[shard], copies={"a": size})
     assert len(list_turns(cluster.plan())) == size
     assert (cluster.plan().steps[0].clients == "no service until it is back") == (size < 3)
-    assert cluster.update_validations(action="none").plan().tasks == []
+    assert list_tasks("elasticsearch", cluster.update_validations(action="none").plan()) == []
 
 
 def test_a_node_that_the_quorum_needs_is_not_stopped() -> None:
@@ -157,7 +152,7 @@ def test_nodes_leave_if_the_others_can_hold_all_copies() -> None:
 
 def test_shards_move_only_with_consent() -> None:
     assert "-e ha_accept=removes-node:es3" in read_refusal(FakeCluster(leaving=["es3"]))
-    assert "remove_nodes" in FakeCluster(leaving=["es3"], accept="removes-node").plan().tasks
+    assert "remove_nodes" in list_tasks("elasticsearch", FakeCluster(leaving=["es3"], accept="removes-node").plan())
 
 
 def test_a_possible_loss_is_named() -> None:
@@ -183,7 +178,7 @@ def test_an_interrupted_upgrade_goes_on_with_a_node_that_is_not_upgraded() -> No
 def test_new_roles_must_not_prevent_a_quorum_or_a_rollback() -> None:
     cluster = FakeCluster()
     cluster.variables["es3"]["node_roles"] = ["data"]
-    assert cluster.plan().tasks
+    assert list_tasks("elasticsearch", cluster.plan())
     cluster.variables["es2"]["node_roles"] = ["data"]
     assert "too few votes" in read_refusal(cluster)
     assert "two runs" in read_refusal(

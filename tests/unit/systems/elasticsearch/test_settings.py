@@ -20,6 +20,7 @@ from module_utils.systems.elasticsearch.config.settings import (
     isolate_settings,
     relocate_jvm_paths,
 )
+from role_tasks import list_tasks
 
 PEERS = ["10.0.0.1:9300", "10.0.0.2:9300", "10.0.0.3:9300"]
 VERSIONS = ("7.0.1", "7.17.28", "8.15.3", "9.1.0")
@@ -225,7 +226,7 @@ def test_the_node_may_write_to_each_data_directory(directories: Any) -> None:
 
 def test_a_secret_may_be_a_number() -> None:
     cluster = make_new_cluster(**{**SECURED, "password": 123456, "keystore": {"bootstrap.password": 123456}})
-    assert cluster.plan().tasks
+    assert list_tasks("elasticsearch", cluster.plan())
     assert cluster.check().configs["es1"]["keystore"] == {"bootstrap.password": "123456"}
 
 

@@ -21,10 +21,13 @@ from module_utils.systems.elasticsearch.config.certificate import (
 )
 from module_utils.systems.elasticsearch.config.settings import EXCLUDED
 from module_utils.systems.elasticsearch.system import ELASTICSEARCH
+from role_tasks import list_tasks
 
 
 def plan(cluster: FakeCluster, verb: str, **request: Any) -> Plan:
-    return ELASTICSEARCH.verbs[verb].plan(dataclasses.replace(cluster.check(), request=Request(verb=verb, **request)))
+    result = ELASTICSEARCH.verbs[verb].plan(dataclasses.replace(cluster.check(), request=Request(verb=verb, **request)))
+    assert bool(list_tasks("elasticsearch", result, verb)) == result.changes
+    return result
 
 
 def test_the_last_node_is_not_drained() -> None:

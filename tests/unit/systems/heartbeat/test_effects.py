@@ -28,6 +28,7 @@ from module_utils.systems.heartbeat.change import support, validate
 from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
 from module_utils.systems.heartbeat.system import HEARTBEAT
 from pipeline_run import ROOT, consent, list_messages
+from role_tasks import list_turn_tasks
 
 WEB = {"node": "n1", "addresses": [{"ip": VIP}], "services": ["nginx"]}
 RUNNING = {"vip_groups": [WEB], "key": "first-secret", "pings": ["192.0.2.1"]}
@@ -264,7 +265,10 @@ def test_a_node_that_was_stopped_by_hand_gets_only_its_files(tmp_path: Path) -> 
     assert ("n2", STOP) in [(finding.host, finding.text) for finding in verdict.warnings]
     pair.change(deadtime="9")
     assert pair.describe_plan() == "n1 reload: nothing; n2 write: nothing"
-    assert (pair.plan().turns[-1].tasks, pair.plan().expected["n1"]) == (["apply", "load"], {"absent": ["n2"]})
+    assert (list_turn_tasks("heartbeat", pair.plan())[-1], pair.plan().expected["n1"]) == (
+        ["write", "load"],
+        {"absent": ["n2"]},
+    )
     pair.change(unit_extra="Nice=1")
     assert "no other node is ready to take over" in pair.describe_plan()
     pair.stop("n1", STOP)

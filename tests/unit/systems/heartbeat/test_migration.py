@@ -24,6 +24,7 @@ from module_utils.systems.heartbeat.change.migration.node import LINUX_HA, OURS,
 from module_utils.systems.heartbeat.change.migration.plan import is_migration, plan_migration
 from module_utils.systems.heartbeat.change.migration.validate import add_migration
 from module_utils.systems.heartbeat.read import linux_ha
+from role_tasks import list_tasks, list_turn_tasks
 
 ROLE = Path(__file__).resolve().parents[4] / "roles/heartbeat"
 VIP = "192.0.2.100"
@@ -109,10 +110,16 @@ def test_an_interrupted_run_goes_on(pair: Pair, first: View, second: View, forwa
     assert [[turn.name for turn in pair.plan(direction).turns] for direction in ("forward", "back")] == [forward, back]
 
 
+def test_a_node_is_drained_before_its_daemon_is_replaced(pair: Pair) -> None:
+    turn = ["migrate_drain", "support_files", "write", "load", "migrate_wait"]
+    assert list_turn_tasks("heartbeat", pair.plan()) == [turn, turn]
+
+
 def test_a_second_run_has_nothing_to_migrate(pair: Pair) -> None:
-    assert not pair.plan("back").tasks
+    assert not list_tasks("heartbeat", pair.plan("back"))
     pair.write("hbctl", "", ["n2"])
     assert [step.node for step in pair.plan("back").steps] == ["n2"]
+    assert list_tasks("heartbeat", pair.plan("back")) == ["migrate_clean"]
     pair.views = {"n1": make_view(OURS, True), "n2": make_view(OURS)}
     assert not is_migration(pair.cluster("forward"))
 

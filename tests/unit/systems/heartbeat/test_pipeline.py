@@ -19,13 +19,14 @@ from module_utils.systems.heartbeat.read import state
 from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
 from module_utils.systems.heartbeat.system import HEARTBEAT
 from pipeline_run import consent, list_messages
+from role_tasks import list_install_tasks, list_tasks, list_turn_tasks
 
 RESTART = {"action": "restart", "reasons": ["x"]}
 
 
 def test_a_cluster_that_is_as_wanted_needs_nothing() -> None:
     plan = Pair().plan()
-    assert (plan.install_tasks, plan.steps, plan.tasks) == ([], [], [])
+    assert (list_install_tasks("heartbeat", plan), plan.steps, list_tasks("heartbeat", plan)) == ([], [], [])
 
 
 def test_a_damaged_program_fails_verify_and_does_not_stop_its_repair() -> None:
@@ -92,7 +93,10 @@ def test_new_nodes_start_together() -> None:
     pair.states = {name: pair.make_idle(name) for name in pair.members}
     pair.validations = {name: {"action": "start", "missing": ["user x"]} for name in pair.members}
     assert [step[1] for step in pair.list_steps()] == ["install support files"] * 2 + ["start"] * 2
-    assert (pair.plan().install_tasks, pair.plan().tasks) == (["install"], ["apply", "load"])
+    assert (list_install_tasks("heartbeat", pair.plan()), list_tasks("heartbeat", pair.plan())) == (
+        ["support_files"],
+        ["change_all"],
+    )
 
 
 def test_the_holder_comes_last_and_hands_over() -> None:
@@ -100,9 +104,10 @@ def test_the_holder_comes_last_and_hands_over() -> None:
     pair.validations = dict.fromkeys(pair.members, RESTART)
     assert pair.list_steps() == [("n2", "restart", "nothing"), ("n1", "restart", f"{VIP} handed over")]
     plan = pair.plan()
-    assert (plan.tasks, [turn.name for turn in plan.turns]) == (["rolling"], ["n2", "n1"])
-    assert plan.turns[1].tasks == ["hand_over", "apply", "load", "wait_healthy"]
-    assert plan.turns[1].hosts == {"n1": {"expected": {"absent": [], "groups": [KEY], "configuration_hash": "2"}}}
+    assert (list_tasks("heartbeat", plan), [turn.name for turn in plan.turns]) == (["rolling"], ["n2", "n1"])
+    assert list_turn_tasks("heartbeat", plan)[1] == ["hand_over", "write", "load", "wait_healthy"]
+    expected = {"absent": [], "groups": [KEY], "configuration_hash": "2"}
+    assert plan.turns[1].hosts == {"n1": {"hands_over": True, "has_failed_groups": False, "expected": expected}}
 
 
 def test_the_plan_names_an_address_that_ends() -> None:
@@ -110,7 +115,7 @@ def test_the_plan_names_an_address_that_ends() -> None:
     pair.validations["n1"] = {"action": "reload", "removed_addresses": [VIP]}
     assert pair.list_steps(acceptance=consent("service-ends")) == [("n1", "reload", f"{VIP} ends")]
     assert pair.get_refusal().endswith(f"-e ha_accept=service-ends:{VIP}")
-    assert "hand_over" not in pair.plan(acceptance=consent("service-ends")).turns[0].tasks
+    assert "hand_over" not in list_turn_tasks("heartbeat", pair.plan(acceptance=consent("service-ends")))[0]
     pair.states["n1"]["status"]["groups"][0]["addresses"].append("192.0.2.101/24")
     pair.validations["n1"]["action"] = "restart"
     assert pair.list_steps(acceptance=consent("service-ends")) == [
@@ -134,7 +139,9 @@ def test_new_files_give_a_group_that_has_failed_another_try() -> None:
     pair = Pair()
     pair.validations = {name: {"action": "reload"} for name in pair.members}
     pair.states["n2"]["status"]["groups"][0]["state"] = "failed"
-    assert ["forget_failures" in turn.tasks for turn in pair.plan().turns] == [True, False]
+    assert [
+        "Clear the failures of groups on this node" in tasks for tasks in list_turn_tasks("heartbeat", pair.plan())
+    ] == [True, False]
 
 
 def test_a_pause_is_a_warning_and_a_masked_service_a_problem() -> None:
@@ -168,7 +175,7 @@ def test_a_former_member_is_stopped_before_the_others_forget_it() -> None:
     pair.validations = {"n1": {"former_members": {"n3": "dead"}}, "n2": {"former_members": {"n3": "active"}}}
     pair.set_variables()
     assert pair.list_steps()[0] == ("n3", "stop heartbeat", f"{VIP} handed over")
-    assert pair.plan().tasks[0] == "remove_members"
+    assert list_tasks("heartbeat", pair.plan())[0] == "remove_members"
     assert pair.plan().details["former_members"] == [{"name": "n3", "state": "active", "host": "old"}]
 
 
@@ -176,7 +183,7 @@ def test_nodes_that_would_not_hear_each_other_are_not_changed_in_turn() -> None:
     pair = Pair()
     pair.validations["n1"] = {"action": "reload", "split_brain_risks": ["the cluster signs with key 1"]}
     assert "split-during-change" in pair.get_refusal()
-    assert pair.plan(acceptance=consent("split-during-change")).tasks == ["apply", "load"]
+    assert list_tasks("heartbeat", pair.plan(acceptance=consent("split-during-change"))) == ["change_all"]
 
 
 def test_the_only_node_that_serves_is_not_restarted() -> None:

@@ -13,6 +13,7 @@ from heartbeat_pair import KEY, VIP, Pair
 from module_utils.daemon.config.authkeys import parse_authkeys
 from module_utils.systems.heartbeat.system import HEARTBEAT
 from module_utils.systems.heartbeat.verbs.rotation import list_stages
+from role_tasks import list_turn_tasks
 
 
 @pytest.mark.parametrize(("verb", "node"), [("drain", "n1"), ("restart", ""), ("move", "n2")])
@@ -98,3 +99,22 @@ def test_the_nodes_hear_each_other_wherever_a_rotation_stops_and_in_the_next_one
         for files in (interrupted, *list_moments(interrupted, "third")):
             for sender, receiver in itertools.permutations(parse_authkeys(text).keyring for text in files.values()):
                 assert receiver.key(sender.active) == sender.signing_key()
+
+
+DRAIN = ["Begin or end the drain", "Wait until the daemon has saved that for its next start"]
+
+
+@pytest.mark.parametrize(
+    ("verb", "turns"),
+    [
+        ("drain", [["hand_over", *DRAIN]]),
+        ("undrain", [DRAIN]),
+        ("move", [["Move the groups to this node"]]),
+        ("restart", [["hand_over", "Restart heartbeat"], ["wait_healthy"]]),
+    ],
+)
+def test_each_verb_runs_its_own_tasks(verb: str, turns: list[list[str]]) -> None:
+    pair = Pair()
+    for state in pair.states.values():
+        state["status"]["drained"] = ["n2"] if verb == "undrain" else []
+    assert list_turn_tasks("heartbeat", pair.plan(verb=verb, node="n2"), verb) == turns

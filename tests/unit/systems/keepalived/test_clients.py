@@ -13,6 +13,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.keepalived.config.checks import list_checked_names
 from module_utils.systems.keepalived.config.parser import parse_config
 from module_utils.systems.keepalived.rules.runtime import list_ready_nodes
+from role_tasks import list_tasks
 
 SERVER = "virtual_server 192.0.2.100 80 {\nreal_server 192.0.2.50 80 {\n}\n}"
 CHECKED = {
@@ -76,7 +77,7 @@ def test_the_arp_check_is_no_check_of_a_service() -> None:
 def test_a_new_member_of_a_sync_group_is_loaded_on_all_nodes_at_once() -> None:
     group = Group(2).start()
     group.set_variables(instances=[{**WEB, "addresses": [*WEB["addresses"], {"ip": "2001:db8::100"}]}])
-    assert group.plan().tasks == ["load_together"]
+    assert list_tasks("keepalived", group.plan()) == ["change_all"]
     assert group.plan().steps[-1].clients == "web interrupted, up to 3.7 s"
 
 

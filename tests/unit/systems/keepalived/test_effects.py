@@ -25,6 +25,7 @@ from module_utils.systems.keepalived.config.options import Options
 from module_utils.systems.keepalived.rules import runtime
 from module_utils.systems.keepalived.system import KEEPALIVED
 from pipeline_run import ROOT
+from role_tasks import list_turn_tasks
 
 CHECK = {"name": "check", "service": "nginx.service"}
 SERVER = {"ip": VIP, "port": 80, "real_servers": [{"ip": "192.0.2.21", "port": 80}, {"ip": "192.0.2.22", "port": 80}]}
@@ -270,7 +271,7 @@ def test_a_node_that_was_stopped_by_hand_gets_only_its_files(group: ServingGroup
     assert f"n2: {STOP}" in str(group.warnings)
     group.change(priority_step=5)
     assert group.describe_plan() == "n1 reload: nothing; n2 write: nothing"
-    assert group.plan().turns[-1].tasks == ["apply", "load"]
+    assert list_turn_tasks("keepalived", group.plan())[-1] == ["write", "load"]
     group.change(unit_extra="Nice=1")
     assert "no other node is ready to take over" in group.describe_plan()
     group.stop("n1", STOP)

@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 from keepalived_group import VIP, WEB, Group
 from module_utils.pipeline.errors import ValidationError
+from role_tasks import list_install_tasks, list_tasks
 
 BY_HAND = "vrrp_instance VI_1 {\ninterface eth0\nvirtual_router_id 51\nvirtual_ipaddress {\n192.0.2.100/24\n}\n}\n"
 LONG_PASSWORD = BY_HAND.replace("interface", "authentication {\nauth_type PASS\nauth_pass aminglinux>com\n}\ninterface")
@@ -16,7 +17,7 @@ LONG_PASSWORD = BY_HAND.replace("interface", "authentication {\nauth_type PASS\n
 
 def test_an_unchanged_group_needs_nothing() -> None:
     plan = Group().start().plan()
-    assert (plan.steps, plan.tasks, plan.install_tasks) == ([], [], [])
+    assert (plan.steps, list_tasks("keepalived", plan), list_install_tasks("keepalived", plan)) == ([], [], [])
 
 
 def test_new_nodes_start_together_and_are_tested_after_the_installation() -> None:
@@ -24,8 +25,11 @@ def test_new_nodes_start_together_and_are_tested_after_the_installation() -> Non
     assert group.list_steps() == [("n1", "start"), ("n2", "start"), ("n3", "start")]
     group.validations["n2"] = {"is_installed": False}
     plan = group.plan()
-    assert (plan.install_tasks, plan.tasks) == (["packages", "replan", "install"], ["load_together"])
-    assert (plan.package_tasks, [step.node for step in plan.package_steps]) == (["packages", "replan"], ["n2"])
+    bare = {"is_installed": False, "missing": ["the user"], "check_packages": []}
+    installation = list_install_tasks("keepalived", plan, __keepalived_node=bare)
+    assert installation[:3] == ["install_packages", "retest", "Create the group of the user that runs checks"]
+    assert list_install_tasks("keepalived", plan, __keepalived_node={"is_installed": True, "missing": []}) == ["retest"]
+    assert (list_tasks("keepalived", plan), [step.node for step in plan.package_steps]) == (["change_all"], ["n2"])
 
 
 def test_a_reload_goes_through_the_nodes_and_the_master_comes_last() -> None:
@@ -35,7 +39,10 @@ def test_a_reload_goes_through_the_nodes_and_the_master_comes_last() -> None:
     assert [(step.node, step.action, step.clients) for step in plan.steps] == [
         (node, "reload", "nothing") for node in ("n2", "n3", "n1")
     ]
-    assert (plan.tasks, plan.turns[-1].hosts) == (["rolling"], {"n1": {"expected": {"holds": ["web"]}}})
+    assert (list_tasks("keepalived", plan), plan.turns[-1].hosts) == (
+        ["rolling"],
+        {"n1": {"expected": {"holds": ["web"]}}},
+    )
 
 
 def test_a_restart_of_the_master_shows_what_clients_notice() -> None:
@@ -76,17 +83,17 @@ def test_a_change_of_the_adverts_is_loaded_by_all_at_once() -> None:
     group = Group().start()
     instances = [{**WEB, "addresses": [*WEB["addresses"], {"ip": "192.0.2.101"}]}]
     group.set_variables(instances=instances)
-    assert group.plan().tasks == ["load_together"]
+    assert list_tasks("keepalived", group.plan()) == ["change_all"]
     group.restart_reasons["n3"] = ["x"]
     assert "Make them in two runs" in group.get_error()
     plan = group.plan("restarts-all-at-once")
-    assert (plan.tasks, plan.details["reloading"]) == (["load_together"], ["n2", "n1"])
+    assert (list_tasks("keepalived", plan), plan.details["reloading"]) == (["change_all"], ["n2", "n1"])
 
 
 def test_a_consent_waves_nothing_else_through() -> None:
     group = Group().start()
     group.restart_reasons = {host: ["x"] for host in group.members}
-    assert group.plan("split-during-change", "restarts-all-at-once").tasks == ["rolling"]
+    assert list_tasks("keepalived", group.plan("split-during-change", "restarts-all-at-once")) == ["rolling"]
     group.set_variables(instances=[{**WEB, "virtual_router_id": 52}])
     with pytest.raises(ValidationError, match=r"ha_accept=restarts-all-at-once,split-during-change$"):
         group.plan("restarts-all-at-once")
@@ -161,7 +168,10 @@ def test_a_file_that_the_role_did_not_write_is_not_replaced_without_consent() ->
 )
 def test_a_file_with_the_same_meaning_is_replaced_one_node_at_a_time(text: str, instance: dict[str, Any]) -> None:
     group = build_by_hand(text, name="VI_1", **instance)
-    assert (group.list_steps(), group.plan().tasks) == ([("n2", "reload"), ("n1", "reload")], ["rolling"])
+    assert (group.list_steps(), list_tasks("keepalived", group.plan())) == (
+        [("n2", "reload"), ("n1", "reload")],
+        ["rolling"],
+    )
 
 
 @pytest.mark.parametrize(

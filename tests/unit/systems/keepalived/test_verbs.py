@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import pytest
 from keepalived_group import VIP, WEB, Group
+from role_tasks import list_tasks, list_turn_tasks
 
 MAIL = {"name": "mail", "virtual_router_id": 52, "addresses": [{"ip": "192.0.2.101"}]}
 
@@ -55,7 +56,23 @@ def test_a_rotation_changes_only_the_password() -> None:
     instance = {**WEB, "auth": {"password": "n3w-pass"}}
     assert not group.plan(verb="rotate").steps
     group.set_variables(instances=[instance])
-    assert group.plan(verb="rotate").tasks == ["load_together"]
+    assert list_tasks("keepalived", group.plan(verb="rotate"), "rotate") == ["change_all"]
     assert "Other changes" in group.get_error(verb="restart")
     group.set_variables(instances=[{**instance, "advert_interval": 2}])
     assert "Other changes" in group.get_error(verb="rotate")
+
+
+@pytest.mark.parametrize(
+    ("verb", "tasks", "turn"),
+    [
+        ("drain", ["Write the file that drains the node"], []),
+        ("undrain", ["Remove the file that drains the node"], []),
+        ("move", ["move"], []),
+        ("restart", ["rolling"], [["Restart keepalived", "wait_healthy"]]),
+    ],
+)
+def test_each_verb_runs_its_own_tasks(verb: str, tasks: list[str], turn: list[list[str]]) -> None:
+    group = Group().start()
+    group.states["n2"]["is_in_maintenance"] = verb == "undrain"
+    plan = group.plan(verb=verb, node="n2")
+    assert (list_tasks("keepalived", plan, verb), list_turn_tasks("keepalived", plan, verb)) == (tasks, turn)

@@ -15,6 +15,7 @@ from module_utils.systems.pacemaker.system import PACEMAKER
 from pacemaker_simulator import Simulator, judge
 from pacemaker_variables import NOTHING_PENDING
 from pipeline_run import decide, list_messages
+from role_tasks import list_tasks
 
 STOP_MESSAGE = "corosync.service was stopped by hand"
 UNCLEAN = {"online": False, "unclean": True, "standby": False, "maintenance": False, "pending": False}
@@ -65,7 +66,7 @@ def test_a_cluster_that_would_fence_a_stopped_node_does_not_start(count: int, ch
 
 def test_a_cluster_that_was_stopped_as_a_whole_serves_no_client() -> None:
     cluster = stop_nodes(2, stopped=2)
-    assert plan_with_validation(cluster, cib_changes=["adds resource web"]).tasks == []
+    assert list_tasks("pacemaker", plan_with_validation(cluster, cib_changes=["adds resource web"])) == []
     errors = judge_states(PACEMAKER, cluster.check().states).errors
     assert [(finding.rule, finding.stake) for finding in errors] == [("member-stopped", "service")] * 2
 

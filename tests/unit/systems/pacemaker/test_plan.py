@@ -24,6 +24,7 @@ from module_utils.systems.pacemaker.read.cli import Cli
 from module_utils.systems.pacemaker.verbs import moves, operations
 from module_utils.systems.pacemaker.verbs.request import Request, plan_request
 from pacemaker_simulator import Machine, Simulator, judge
+from role_tasks import list_tasks
 
 AUTHKEY = base64.b64encode(b"k" * 128).decode()
 VIP = {
@@ -74,7 +75,7 @@ def test_the_next_run_completes_any_interrupted_change(count: int, edits: list[t
         edit_inventory(cluster, edit_kind, index)
     cluster.run(steps)
     cluster.run()
-    assert cluster.plan().tasks == []
+    assert list_tasks("pacemaker", cluster.plan()) == []
     assert all(machine.node_id == number and machine.cib["resources"] == ["web0"] for machine, number in node_ids)
 
 
@@ -82,14 +83,14 @@ def test_the_next_run_completes_any_interrupted_change(count: int, edits: list[t
 def test_a_reloadable_change_restarts_nothing(edit_kind: str) -> None:
     cluster = Simulator(2)
     edit_inventory(cluster, edit_kind, 0)
-    assert "maintenance_on" not in cluster.run().tasks
+    assert "maintenance_on" not in list_tasks("pacemaker", cluster.run())
 
 
 def test_a_reload_that_briefly_loses_the_quorum_runs_in_maintenance_mode() -> None:
     cluster = Simulator(2)
     for _ in range(2):
         edit_inventory(cluster, "add", 0)
-    assert cluster.run().tasks[0] == "maintenance_on"
+    assert list_tasks("pacemaker", cluster.run())[0] == "maintenance_on"
 
 
 @settings(max_examples=150)
@@ -121,7 +122,7 @@ def test_no_leftover_of_an_old_cluster_replaces_the_cluster(data: st.DataObject)
     cluster.variables["reset_members"] = ["db7"]
     cluster.run()
     assert {name for machine in cluster.machines for name in machine.cib["resources"]} == {"web0"}
-    assert cluster.plan().tasks == []
+    assert list_tasks("pacemaker", cluster.plan()) == []
 
 
 def test_a_new_cluster_does_not_adopt_the_old_cib_of_one_machine() -> None:
@@ -160,7 +161,7 @@ def test_a_run_recovers_from_every_outage() -> None:
             if outage == "moved":
                 machine.addresses = [f"{address}0" for address in machine.addresses]
         cluster.run()
-        assert cluster.plan().tasks == [], outages
+        assert list_tasks("pacemaker", cluster.plan()) == [], outages
         assert [(machine.node_id, machine.cib["resources"]) for machine in cluster.machines] == [
             (n, ["web0"]) for n in (1, 2, 3)
         ]
@@ -179,7 +180,7 @@ def test_the_newest_cib_of_a_member_wins_only_while_the_cluster_is_down() -> Non
     with pytest.raises(ValidationError, match=r"db1 has a CIB .* that would replace"):
         cluster.plan()
     cluster.machines[1].loaded = {}
-    assert "reset" not in cluster.run().tasks
+    assert "reset" not in list_tasks("pacemaker", cluster.run())
 
 
 WITHOUT_DB3 = {"members": ["db1", "db2"], "inventory": {"db3": {}}, "removed_members": ["db3"]}
@@ -346,9 +347,9 @@ def test_every_fault_fails_the_health_check_and_none_blocks_a_change() -> None:
         assert fault in errors
         assert other_fault in errors or "unclean" in fault
         plan = cluster.plan({**overrides, **other_overrides})
-        assert (plan.tasks, plan.ends_with_health) == ([], True)
+        assert (list_tasks("pacemaker", plan), plan.ends_with_health) == ([], True)
     edit_inventory(cluster, "address", 0)
-    assert all("corosync" in cluster.plan(overrides).tasks for overrides in FAULTS.values())
+    assert all("corosync" in list_tasks("pacemaker", cluster.plan(overrides)) for overrides in FAULTS.values())
 
 
 def test_a_cluster_that_is_all_in_standby_is_not_healthy() -> None:

@@ -27,7 +27,12 @@ from module_utils.systems.redis_cluster.read.resp import Credentials
 from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
 from redis_servers import Servers
 from redis_world import HOSTS, PORTS, UNCHANGED, make_run, make_state
+from role_tasks import list_install_tasks, list_tasks, list_turn_tasks
 
+COPY_DATA = "Back up the data that instances would lose when they start"
+APPLY = "Write the files, start the new instances, and reload the others"
+SAVE_SNAPSHOT = "Save an RDB snapshot before the restart of {{ cluster_turn.name }}"
+RESTART_INSTANCE = "Restart the Redis instance {{ cluster_turn.name }}"
 RESTART = {"action": "restart"}
 MOVE = {"accept": ["data-move"]}
 RUNNING = {**create_stopped_instance(), "running": True, "stopped": False, "server": "redis 7.0.15", "replicas": 1}
@@ -103,15 +108,15 @@ def list_refusals(*arguments: Any, **keywords: Any) -> set[str]:
 
 
 def test_only_a_healthy_cluster_without_a_change_has_no_tasks() -> None:
-    assert make_plan().tasks == []
+    assert list_tasks("redis_cluster", make_plan()) == []
     for reason in ({"preview": {"cluster_problems": ["x"]}}, {"preview": {"steps": ["x"]}}, {"problems": ["x"]}):
-        assert make_plan(**reason).tasks == ["change_topology"]
-    assert make_plan({"action": "reload"}).tasks == ["apply", "change_topology"]
+        assert list_tasks("redis_cluster", make_plan(**reason)) == ["change_topology"]
+    assert list_tasks("redis_cluster", make_plan({"action": "reload"})) == [APPLY, "change_topology"]
 
 
 def test_starts_and_repairs_are_not_refused_in_an_outage() -> None:
     result = make_plan({"action": "start"}, preview={"errors": ["no copy"]}, problems=["down"])
-    assert result.tasks == ["apply", "change_topology"]
+    assert list_tasks("redis_cluster", result) == [APPLY, "change_topology"]
     assert "no copy" in result.possible_refusals[0]
     assert "no copy" not in str(result.warnings)
     with pytest.raises(ValidationError, match="not declared"):
@@ -120,16 +125,20 @@ def test_starts_and_repairs_are_not_refused_in_an_outage() -> None:
 
 def test_a_restart_has_one_turn_for_each_instance_and_replicas_come_first() -> None:
     result = make_plan(RESTART)
-    assert result.tasks == ["apply", "change_topology", "rolling"]
+    assert list_tasks("redis_cluster", result) == [APPLY, "change_topology", "rolling"]
     assert [turn.name for turn in result.turns] == [f"{host}:{port}" for port in ("7001", "7000") for host in HOSTS]
-    assert {tuple(turn.tasks) for turn in result.turns} == {("fail_over", "restart", "wait_healthy", "fail_back")}
+    assert set(map(tuple, list_turn_tasks("redis_cluster", result))) == {
+        ("fail_over", RESTART_INSTANCE, "wait_healthy", "fail_back")
+    }
 
 
 def test_another_flavour_starts_with_snapshots() -> None:
     result = make_plan(RESTART, "valkey", node={"is_installed": False})
-    assert (result.install_tasks, result.tasks[0]) == (["install", "replan"], "snapshot")
+    node = {"validation": {"is_installed": False, "is_package_unit_enabled": True}}
+    installation = list_install_tasks("redis_cluster", result, __cluster_files=node, redis_cluster_source="")
+    assert (installation, list_tasks("redis_cluster", result)[0]) == (["install_packages", "retest"], "snapshot")
     assert "redis_cluster_data_dir=/var/lib/steadfast-redis/before-" in str(result.details["rollback"])
-    assert "snapshot" not in make_plan(RESTART, "redis 7.0.16").tasks
+    assert "snapshot" not in list_tasks("redis_cluster", make_plan(RESTART, "redis 7.0.16"))
 
 
 def test_the_plan_names_the_packages() -> None:
@@ -138,12 +147,15 @@ def test_the_plan_names_the_packages() -> None:
 
 def test_the_tag_install_does_not_change_the_password() -> None:
     result = make_plan(node={"writes_password": True})
-    assert (result.install_tasks, result.tasks[0]) == ([], "write_password")
+    assert (list_install_tasks("redis_cluster", result), list_tasks("redis_cluster", result)[0]) == (
+        [],
+        "Write the password file",
+    )
 
 
 def test_a_replaced_machine_gets_its_share_of_masters() -> None:
-    assert make_plan({"action": "start", "id": ""}).tasks[-1] == "spread"
-    assert "spread" not in make_plan({"action": "start", "id": "", "slots": 0}).tasks
+    assert list_tasks("redis_cluster", make_plan({"action": "start", "id": ""}))[-1] == "spread"
+    assert "spread" not in list_tasks("redis_cluster", make_plan({"action": "start", "id": "", "slots": 0}))
 
 
 @pytest.mark.parametrize(
@@ -161,7 +173,7 @@ def test_a_replaced_machine_gets_its_share_of_masters() -> None:
 )
 def test_only_former_members_are_stopped(instance: Any, params: Any, is_stopped: bool) -> None:
     result = make_plan({"peers": ["member"]}, node={"other_instances": {"7002": {**RUNNING, **instance}}}, **params)
-    assert result.tasks[-1:] == (["retire"] if is_stopped else [])
+    assert list_tasks("redis_cluster", result)[-1:] == (["retire"] if is_stopped else [])
 
 
 @pytest.mark.parametrize(
@@ -216,7 +228,8 @@ def test_a_move_of_slots_does_not_keep_a_run_from_ending_an_outage() -> None:
 )
 def test_only_an_unhealthy_cluster_restarts_without_the_health_gate(arguments: Any, is_forced: bool) -> None:
     plan = make_plan(RESTART, accept=["restart-while-unhealthy"], **arguments)
-    assert ("wait_unchecked" in plan.turns[0].tasks) == is_forced
+    tasks = list_turn_tasks("redis_cluster", plan)[0]
+    assert ("Wait for the cluster to settle" in tasks, "wait_healthy" not in tasks) == (is_forced, is_forced)
     assert plan.details["tolerates_failed_repair"] == is_forced
 
 
@@ -251,7 +264,7 @@ def test_a_replica_with_better_data_takes_over_before_its_master_starts() -> Non
         make_plan(instance_changes, data=data)
     result = make_plan(instance_changes, data=data, allowed_repairs=["takeover"], accept=["repair-loses-data:takeover"])
     details: Any = result.details
-    assert result.tasks[:4] == ["copy_data", "apply", "take_over", "change_topology"]
+    assert list_tasks("redis_cluster", result)[:4] == [COPY_DATA, APPLY, "take_over", "change_topology"]
     assert (details["backed_up"]["n1"], details["promoted"]["n2"]) == ([7000], [7001])
     assert (details["actions"]["n1"], details["deferred_actions"]["n1"]) == ({"7001": "start"}, {"7000": "start"})
     assert details["preparations"]["n1"]["7000"] == ["remove_data"]
@@ -370,17 +383,17 @@ def test_a_restart_without_persistence_counts_and_copies_the_keys(action: str) -
     result = make_plan(instance_changes, replicas=0, accept=["restart-loses-writes"])
     assert [step.node for step in result.steps if "42 keys" in step.action] == [f"{host}:7000" for host in HOSTS]
     if action == "restart":
-        assert result.turns[-1].tasks[:2] == ["snapshot_before_restart", "restart"]
-        assert "snapshot_before_restart" not in make_plan(instance_changes).turns[-1].tasks
+        assert list_turn_tasks("redis_cluster", result)[-1][:2] == [SAVE_SNAPSHOT, RESTART_INSTANCE]
+        assert SAVE_SNAPSHOT not in list_turn_tasks("redis_cluster", make_plan(instance_changes))[-1]
     else:
-        assert result.tasks[:2] == ["copy_data", "apply"]
+        assert list_tasks("redis_cluster", result)[:2] == [COPY_DATA, APPLY]
 
 
 def test_a_run_without_a_change_needs_no_consent_to_a_repair() -> None:
-    assert make_plan(allowed_repairs=["lose_data"]).tasks == []
+    assert list_tasks("redis_cluster", make_plan(allowed_repairs=["lose_data"])) == []
 
 
 def test_a_plan_warns_of_a_machine_with_most_masters() -> None:
     plan = make_plan(preview={"majority": "n1 holds 2 of 3 masters"})
     assert [finding.rule for finding in plan.findings] == ["masters-on-one-machine"]
-    assert plan.tasks == []
+    assert list_tasks("redis_cluster", plan) == []

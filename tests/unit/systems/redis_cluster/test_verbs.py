@@ -18,6 +18,7 @@ from module_utils.systems.redis_cluster.config.acl import parse_acl
 from module_utils.systems.redis_cluster.read.instance import create_stopped_instance
 from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
 from redis_world import HOSTS, PORTS, UNCHANGED, make_run, make_state, make_validation
+from role_tasks import list_tasks
 
 OLD = "the former password"
 NEW = "quite another password"
@@ -56,6 +57,7 @@ def make_cluster(
 def plan(cluster: Any) -> Plan:
     result = REDIS_CLUSTER.verbs[cluster.request.verb].plan(cluster)
     require_acceptance(result.findings, cluster.request.acceptance)
+    assert bool(list_tasks("redis_cluster", result, cluster.request.verb)) == result.changes
     return result
 
 
@@ -95,8 +97,8 @@ def test_a_master_without_a_successor_is_not_drained() -> None:
 
 @pytest.mark.parametrize(("verb", "before", "after"), [("drain", "", "n1"), ("undrain", "n1", "")])
 def test_only_the_first_run_has_tasks(verb: str, before: str, after: str) -> None:
-    assert plan(make_cluster(ask(verb, "n1"), before)).tasks
-    assert not plan(make_cluster(ask(verb, "n1"), after)).tasks
+    assert list_tasks("redis_cluster", plan(make_cluster(ask(verb, "n1"), before)), verb)
+    assert not list_tasks("redis_cluster", plan(make_cluster(ask(verb, "n1"), after)), verb)
 
 
 @pytest.mark.parametrize(("resource", "targets"), [("", ["n2:7000", "n2:7001"]), ("n1:7000", ["n2:7001"])])
@@ -156,7 +158,7 @@ def test_a_move_exempts_all_masters_of_its_node_from_the_failback_once() -> None
     assert [step.node for step in plan(cluster).steps] == ["n2:7000", "n2:7001"]
     for instance in cluster.states["n2"]["instances"].values():
         instance["is_moved"] = True
-    assert not plan(cluster).tasks
+    assert not list_tasks("redis_cluster", plan(cluster), "move")
 
 
 def test_a_drain_without_a_successor_can_be_accepted_and_says_what_is_lost() -> None:

@@ -29,6 +29,7 @@ from module_utils.systems.tomcat.read.reader import READER
 from module_utils.systems.tomcat.read.tomcats import FoundTomcat
 from module_utils.systems.tomcat.system import TOMCAT
 from pipeline_run import PipelineRun
+from role_tasks import list_turn_tasks
 from tomcat_cluster import NEW_NODE, get_instance, get_workers, judge_files
 from tomcat_model import ClusterModel, make_inventory
 
@@ -277,7 +278,7 @@ class FormerCluster(ClusterModel):
 def test_the_second_tomcat_is_replaced_only_when_the_first_lists_it() -> None:
     model = FormerCluster(shares_sessions=True)
     plan = model.plan(make_inventory("12", former_units=["tomcat.service"]))
-    assert [turn.tasks[0] for turn in plan.turns] == [
+    assert [tasks[0] for tasks in list_turn_tasks("tomcat", plan)] == [
         "load_apache",
         "drain",
         "restart",

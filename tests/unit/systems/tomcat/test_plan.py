@@ -21,6 +21,7 @@ from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.change.plan import plan_change
 from module_utils.systems.tomcat.system import TOMCAT
 from pipeline_run import decide
+from role_tasks import list_tasks, list_turn_tasks
 from tomcat_cluster import make_application
 from tomcat_model import ClusterModel, Inventory, list_instances, make_inventory
 
@@ -74,14 +75,14 @@ def test_unhealthy_tomcats_restart_first_and_do_not_block_the_change(faults: tup
 
 
 def test_a_tomcat_that_left_is_stopped_before_any_other_changes() -> None:
-    turns = ClusterModel(make_inventory("123")).plan(make_inventory("23")).turns
-    assert [task for turn in turns for task in turn.tasks] == [
+    plan = ClusterModel(make_inventory("123")).plan(make_inventory("23"))
+    assert [task for tasks in list_turn_tasks("tomcat", plan) for task in tasks] == [
         "wait_members",
         "load_apache",
         "remove_instances",
         *["wait_members", "drain", "restart"] * 2,
     ]
-    assert turns[2].hosts["app2"]["host"] == "app1"
+    assert plan.turns[2].hosts["app2"]["host"] == "app1"
 
 
 def test_before_each_drain_every_running_tomcat_has_to_list_every_other() -> None:
@@ -92,12 +93,12 @@ def test_before_each_drain_every_running_tomcat_has_to_list_every_other() -> Non
     )
     running = {"app1", "app2"}
     for previous, turn in zip(turns, turns[1:]):
-        if turn.tasks == ["drain"]:
-            assert previous.tasks == ["wait_members"]
+        if turn.kind == "drain":
+            assert previous.kind == "copies"
             waits = {host: {peer["id"] for peer in entry["peers"]["main"]} for host, entry in previous.hosts.items()}
             assert waits == {host: {f"{other}/main" for other in running - {host}} for host in running}
         running.update(restart["host"] for restart in list_restarts([turn]))
-    assert [turn.tasks for turn in turns].count(["drain"]) == 2
+    assert [turn.kind for turn in turns].count("drain") == 2
 
 
 def test_a_worker_that_an_operator_has_drained_is_no_spare() -> None:
@@ -109,7 +110,7 @@ def test_a_worker_that_an_operator_has_drained_is_no_spare() -> None:
 
 def test_a_host_with_a_new_name_is_not_stopped() -> None:
     renamed = {"hosts": {"web1": {"address": "192.0.2.1"}, "app2": {"address": "192.0.2.2"}}}
-    assert ["remove_instances"] not in [turn.tasks for turn in ClusterModel(make_inventory("12")).plan(renamed).turns]
+    assert ["remove_instances"] not in list_turn_tasks("tomcat", ClusterModel(make_inventory("12")).plan(renamed))
 
 
 def test_two_instances_of_one_host_take_turns() -> None:
@@ -139,7 +140,7 @@ def test_a_tomcat_that_is_down_keeps_its_secret_at_the_balancer() -> None:
 
 def test_after_a_failed_restart_the_balancer_goes_back_to_the_old_secret() -> None:
     model = ClusterModel(make_inventory("12"))
-    turn = next(turn for turn in model.plan(make_inventory("12", ajp_secret="new")).turns if turn.tasks == ["restart"])
+    turn = next(turn for turn in model.plan(make_inventory("12", ajp_secret="new")).turns if turn.kind == "instance")
     assert list(turn.hosts) == ["app1", "app2", "lb"]
     model.load(turn.hosts["lb"]["step_on_failure"])
     assert list(model.find_serving_state()) == ["app1/main", "app2/main"]
@@ -148,7 +149,7 @@ def test_after_a_failed_restart_the_balancer_goes_back_to_the_old_secret() -> No
 
 def test_an_unchanged_cluster_has_no_turns_and_one_rendered_step() -> None:
     model = ClusterModel(make_inventory("12"))
-    assert model.plan(make_inventory("12")).tasks == []
+    assert list_tasks("tomcat", model.plan(make_inventory("12"))) == []
     assert len(model.cluster.configs["lb"]["balancer"]["steps"]) == 1
 
 
@@ -221,7 +222,7 @@ def test_a_restart_without_a_spare_does_not_wait_for_one_and_leaves_the_others_r
     model.switched = {"app2": "stopped"}
     plan = model.plan(make_inventory("12", java_options="-Xmx1g"), accept=["restart-without-spare:app1/main"])
     assert {step.node: "interruption" in step.clients for step in plan.steps} == {"app1/main": True, "app2/main": False}
-    waits = {turn.name: turn.hosts["lb"]["spare_seconds"] for turn in plan.turns if turn.tasks == ["drain"]}
+    waits = {turn.name: turn.hosts["lb"]["spare_seconds"] for turn in plan.turns if turn.kind == "drain"}
     assert waits == {"app1/main": 0, "app2/main": 120}
 
 

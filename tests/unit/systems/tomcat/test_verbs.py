@@ -12,6 +12,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.system import TOMCAT
+from role_tasks import list_tasks
 from tomcat_cluster import make_run
 from tomcat_model import ClusterModel, Inventory, make_inventory
 
@@ -21,6 +22,7 @@ THREE = make_inventory("123")
 
 def play(model: ClusterModel, inventory: Inventory, request: Request, idle: str = "") -> Plan:
     plan = model.plan(inventory, request)
+    assert list_tasks("tomcat", plan, request.verb)[0] == "rolling"
     for action in model.list_actions(plan):
         model.apply_action(*action)
         model.check()
@@ -38,13 +40,13 @@ def test_bare_nodes_are_refused(verb: str) -> None:
 def test_a_drained_host_gets_no_users_until_undrain() -> None:
     model = ClusterModel(THREE)
     play(model, THREE, Request(verb="drain", node="app2"), idle="app2/main")
-    assert not model.plan(THREE).tasks
-    assert not model.plan(THREE, Request(verb="drain", node="app2")).tasks
+    assert not list_tasks("tomcat", model.plan(THREE))
+    assert not list_tasks("tomcat", model.plan(THREE, Request(verb="drain", node="app2")), "drain")
     restart = play(model, THREE, Request(verb="restart"), idle="app2/main")
     assert [step.node for step in restart.steps] == ["app2/main", "app1/main", "app3/main", "lb"]
     play(model, THREE, Request(verb="undrain", node="app2"))
     assert "app2/main" in model.find_serving_state()
-    assert not model.plan(THREE, Request(verb="undrain", node="app2")).tasks
+    assert not list_tasks("tomcat", model.plan(THREE, Request(verb="undrain", node="app2")), "undrain")
 
 
 @pytest.mark.parametrize("verb", ["drain", "restart"])
@@ -90,7 +92,7 @@ def test_a_secret_of_the_inventory_is_rotated_to_its_new_value() -> None:
     inventory = {**TWO, "ajp_secret": "new"}
     play(model, inventory, Request(verb="rotate"))
     assert model.server("app1/main").secret == "new"
-    assert not model.plan(inventory, Request(verb="rotate")).tasks
+    assert not list_tasks("tomcat", model.plan(inventory, Request(verb="rotate")), "rotate")
 
 
 def test_a_new_key_for_replication_needs_consent() -> None:

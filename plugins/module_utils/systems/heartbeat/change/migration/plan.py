@@ -54,19 +54,19 @@ def plan_migration(cluster: HeartbeatCluster) -> Plan:
     findings = _check_edited_files(nodes) if pending else []
     summary = _summarize(nodes)
     cleanup = [Step(host, f"remove {OURS} heartbeat", "migration") for host, node in nodes.items() if node["leftovers"]]
+    details = Details(former_members=[], is_all_at_once=False, changes_metrics=False, migration="")
     if not pending and not cleanup:
-        return Plan(report=f"Nothing to do. {summary}", ends_with_health=False)
+        return Plan(details=details, report=f"Nothing to do. {summary}", ends_with_health=False)
     # A node without a daemon comes first, because the other one needs it in order to hand over.
     order = sorted(pending, key=lambda host: (bool(nodes[host]["daemon"]), len(nodes[host]["held"])))
     peers = dict(zip(nodes, reversed(list(nodes))))
     held = sorted({key for node in nodes.values() for key in node["held"]})
     turns = [Turn(host, {host: TurnArguments(peer=peers[host], held=held)}) for host in order]
-    details = Details(former_members=[], is_all_at_once=False, changes_metrics=False, migration="back")
     if is_back:
         steps = _list_steps(nodes, order, peers, LINUX_HA) + cleanup
         return Plan(
             steps=steps,
-            details=details,
+            details={**details, "migration": "back"},
             turns=turns,
             report=summary,
             ends_with_health=False,
