@@ -12,7 +12,7 @@ from typing import ClassVar, TypedDict
 from ansible.errors import AnsibleError
 
 from ..module_utils.node import scope
-from ..module_utils.node.change import RECORD
+from ..module_utils.node.layout import RECORD
 from ..module_utils.node.values import compute_values
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.inventory.clusters import ROLES, list_members

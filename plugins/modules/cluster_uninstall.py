@@ -75,7 +75,8 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.module import No
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError, Run
 from ansible_collections.steadfast.ha.plugins.module_utils.node import apply as node_apply
 from ansible_collections.steadfast.ha.plugins.module_utils.node import state as node_state
-from ansible_collections.steadfast.ha.plugins.module_utils.node.types import PlannedChange
+from ansible_collections.steadfast.ha.plugins.module_utils.node.state_types import PlannedChange
+from ansible_collections.steadfast.ha.plugins.module_utils.node.types import State
 from ansible_collections.steadfast.ha.plugins.module_utils.node.uninstall import DIRECTORIES, plan_undo
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.tools import Tools
@@ -96,7 +97,7 @@ def list_node_changes(uninstall: Uninstall) -> list[PlannedChange]:
     footprints = {name: entry.footprint for name, entry in uninstall.record.systems.items()}
     footprint = footprints.pop(uninstall.system, None)
     return (
-        plan_undo(node_state.read_state(uninstall.run, {}), uninstall.system, footprint, footprints)
+        plan_undo(State(**node_state.read_state(uninstall.run, {})), uninstall.system, footprint, footprints)
         if footprint
         else []
     )

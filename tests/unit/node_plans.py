@@ -10,8 +10,8 @@ from typing import Any
 import node_platforms
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.catalogue.finding import Finding
+from module_utils.node import layout
 from module_utils.node.gates import GATES
-from module_utils.node.prerequisites import members
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.refusal import require_acceptance
 
@@ -39,12 +39,17 @@ def make_plan(state: dict[str, Any], others: dict[str, Any] | None = None, **var
 
 def simulate_run(state: dict[str, Any], others: dict[str, Any] | None = None, **variables: Any) -> dict[str, Any]:
     """Bring files and record to where a run leaves them; return its changes."""
-    node = run_steps(state, others, **variables)[1]["a"]
-    for prerequisite, change in node["changes"].items():
+    changes = run_steps(state, others, **variables)[1]["a"]["changes"]
+    apply_changes(state, changes)
+    return changes
+
+
+def apply_changes(state: dict[str, Any], changes: dict[str, Any]) -> None:
+    """Write the files and the record of these changes."""
+    for prerequisite, change in changes.items():
         state["files"] = {path: text for path, text in {**state["files"], **change["files"]}.items() if text}
         state["record"].pop(prerequisite, None)
         if change["wanted"]:
             state["record"][prerequisite] = {"before": change["before"], "wanted": change["wanted"]}
-    if "firewall" in node["changes"]:
-        state.update({key: [*state[key], members.FIREWALL_UNIT] for key in ("active", "enabled")})
-    return node["changes"]
+    if "firewall" in changes:
+        state.update({key: [*state[key], layout.FIREWALL_UNIT] for key in ("active", "enabled")})

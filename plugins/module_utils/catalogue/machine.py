@@ -17,9 +17,9 @@ from ..host import systemd
 from ..host.certificates import Expiry, read_expiry
 from ..host.files import read_text
 from ..host.firewall_text import judge_port
-from ..host.inspection import Node, resolve_name
+from ..host.inspection import Node
 from ..host.machine import list_update_timers, read_machine_id
-from ..host.network import read_links
+from ..host.network import read_links, resolve_name
 from ..host.packet_filter import Verdict, choose_worst, judge_stranger, read_tables
 from ..host.process import Run
 from ..host.service_config import TEST_COMMANDS, run_config_tests

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import contextlib
 import hmac
-import socket
 import time
 from collections.abc import Callable, Collection
 from dataclasses import dataclass, field, replace
@@ -182,11 +181,3 @@ class Node:
 def to_printable(text: str) -> str:
     """Replace what would steer a terminal, or is no UTF-8. Any user can put that into the name of a file."""
     return "".join(character if character.isprintable() or character == "\n" else "?" for character in text)
-
-
-def resolve_name(name: str) -> list[str]:
-    """Return the addresses of a name, sorted; empty if it is unknown. An address resolves to itself."""
-    try:
-        return sorted({str(entry[4][0]) for entry in socket.getaddrinfo(name, None)})
-    except (OSError, ValueError):
-        return []

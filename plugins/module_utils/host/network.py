@@ -158,3 +158,11 @@ def list_held_vips(interfaces: Interfaces, vips: Iterable[str]) -> list[str]:
     visible = [name for name in interfaces if not re.match(r"lo$|dummy|tunl", name)]
     addresses = {entry["address"] for name in visible for entry in interfaces[name]}
     return sorted({vip.partition("/")[0] for vip in vips} & addresses)
+
+
+def resolve_name(name: str) -> list[str]:
+    """Return the addresses of a name, sorted; empty if it is unknown. An address resolves to itself."""
+    try:
+        return sorted({str(entry[4][0]) for entry in socket.getaddrinfo(name, None)})
+    except (OSError, ValueError):
+        return []

@@ -15,8 +15,8 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from ..host.process import HostError, Run
-from .change import MAY_FAIL, RECORD
-from .types import Command, PlannedChange, RecordEntry
+from .layout import MAY_FAIL, RECORD
+from .state_types import Command, PlannedChange, RecordEntry
 
 #: Bytes that are not UTF-8 travel as private characters, so that the operator's comments come back as they were.
 _TO_PRIVATE = {0xDC00 + byte: 0x10FE00 + byte for byte in range(128, 256)}

@@ -13,12 +13,8 @@ from dataclasses import dataclass, field
 from typing import Any, Union
 
 from ..catalogue.finding import Finding
-from .types import Before, Command, Guard, Link, State, Wanted
-
-RECORD = "/etc/steadfast/node.json"
-#: The first word of a command that may fail, as in a unit of systemd.
-MAY_FAIL = "-"
-DAEMON_RELOAD = ["systemctl", "daemon-reload"]
+from .state_types import Command, Guard, Link
+from .types import Before, State, Wanted
 
 
 @dataclass(frozen=True)

@@ -12,10 +12,12 @@ import ipaddress
 
 from ..host.files import diff_texts
 from ..pipeline.errors import ValidationError, raise_errors
+from . import layout
 from .change import Change
 from .prerequisites import clock, disks, members, networks
 from .prerequisites.table import PREREQUISITES, UNRECORDED, compute_change, list_recorded
-from .types import Config, Guard, NodeHost, PlannedChange, State
+from .state_types import Guard, PlannedChange
+from .types import Config, NodeHost, State
 
 _SECRET_KEYWORDS = (r"[\w-]*(?:psk|password|passphrase|-key\d?)",)
 
@@ -71,18 +73,18 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
         if change.reasons:
             changes[name] = change
     if "time" in changes and "network" not in changes:
-        new_names = changes["hosts"].files.get(members.HOSTS, "").split() if "hosts" in changes else []
+        new_names = changes["hosts"].files.get(layout.HOSTS, "").split() if "hosts" in changes else []
         errors += clock.check_server_names(wanted.get("time") or {}, state, new_names)
     raise_errors(errors)
     if "firewall" in wanted:
         now, last = (members.plan_firewall(wanted["firewall"], state, is_last) for is_last in (False, True))
         if now.files != last.files:
-            files = {members.OPENINGS: last.files[members.OPENINGS]}
+            files = {layout.OPENINGS: last.files[layout.OPENINGS]}
             changes["last"] = dataclasses.replace(last, files=files, reasons=["an address has left the cluster"])
-            if last.files[members.OPENINGS].count('"guard":') > now.files[members.OPENINGS].count('"guard":'):
+            if last.files[layout.OPENINGS].count('"guard":') > now.files[layout.OPENINGS].count('"guard":'):
                 action = "close the ports of the members to other local users, at the end"
                 changes["last"] = dataclasses.replace(changes["last"], action=action, reasons=["they have no login"])
-            elif last.files[members.OPENINGS].count('"is_closed":') < now.files[members.OPENINGS].count('"is_closed":'):
+            elif last.files[layout.OPENINGS].count('"is_closed":') < now.files[layout.OPENINGS].count('"is_closed":'):
                 action = "remove the rules for a former port, at the end"
                 changes["last"] = dataclasses.replace(changes["last"], action=action, reasons=["it is no longer used"])
     return changes

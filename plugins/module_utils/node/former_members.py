@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from ..catalogue.finding import Finding
+from . import layout
 from .change import get_recorded
 from .gates import NARROWS_MEMBERS
 from .prerequisites import members
@@ -38,7 +39,7 @@ def _find_lost_trust(state: State, wanted: Wanted) -> set[str]:
 
 def _find_lost_openings(state: State, wanted: Wanted) -> dict[str, set[str]]:
     # The openings have no version. But only the tool of 1.0.0 does not know this key.
-    if "firewall" not in wanted or "is_closed" in state["files"].get(members.FIREWALL_TOOL, ""):
+    if "firewall" not in wanted or "is_closed" in state["files"].get(layout.FIREWALL_TOOL, ""):
         return {}
     earlier = members.read_openings(state)
     sources = {opening["name"]: set(opening["sources"]) for opening in earlier.get("openings", ())}

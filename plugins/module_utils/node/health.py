@@ -9,6 +9,7 @@ from typing import Optional
 
 from ..pipeline.errors import ValidationError
 from ..pipeline.types import Variables
+from . import layout
 from .blocks import BEGIN, END, split_block
 from .change import Observation, get_recorded
 from .prerequisites import clock, disks, members, networks, updates
@@ -22,9 +23,7 @@ States = Mapping[str, State]
 def restrict(state: State, scope: Collection[str]) -> State:
     """Return a state without the prerequisites that another role answers for."""
     record = {name: entry for name, entry in state["record"].items() if name in scope}
-    files = {
-        path: text for path, text in state["files"].items() if "firewall" in scope or path != members.FIREWALL_TOOL
-    }
+    files = {path: text for path, text in state["files"].items() if "firewall" in scope or path != layout.FIREWALL_TOOL}
     return {**state, "record": record, "files": files}
 
 

@@ -12,6 +12,7 @@ from collections.abc import Collection, Iterator
 
 from ..catalogue.exposure import Exposure
 from ..host.packet_filter import Verdict, choose_worst, is_in_ranges, judge_stranger
+from . import layout
 from .firewall_types import Guard
 from .host_firewall import MANAGERS
 from .prerequisites import members, openings
@@ -119,10 +120,10 @@ def is_opened(port: str, state: State, config: Config) -> bool:
 
 
 def _read_planned_openings(state: State, config: Config) -> openings.OpeningsFile:
-    text = state["files"].get(members.OPENINGS)
+    text = state["files"].get(layout.OPENINGS)
     for name in ("firewall", "last"):
         if name in config["changes"]:
-            text = config["changes"][name]["files"].get(members.OPENINGS, text)
+            text = config["changes"][name]["files"].get(layout.OPENINGS, text)
     content: openings.OpeningsFile = json.loads(text or "{}")
     return content
 

@@ -15,21 +15,12 @@ from ..pipeline.errors import ValidationError, check_unique, raise_errors, sugge
 from ..pipeline.types import HostInput, Variables, select_keys
 from ..pipeline.variables.clients import parse_client_ports
 from .firewall_types import FirewallParams, MemberPorts, Opening
+from .layout import FIREWALL_DROP_IN, FIREWALL_TOOL, FIREWALL_UNIT_PATH, UNITS
 from .prerequisites.hosts import is_address, list_needed_names
-from .prerequisites.managers import UNITS, list_devices
-from .prerequisites.members import FIREWALL_DROP_IN, FIREWALL_TOOL, FIREWALL_UNIT_PATH
+from .prerequisites.managers import list_devices
 from .prerequisites.services import MODES
-from .types import (
-    DiskParams,
-    IdentityParams,
-    Needs,
-    NeedsParams,
-    Network,
-    NetworkParams,
-    Params,
-    ServiceParams,
-    SharedDisk,
-)
+from .state_types import Needs, Network
+from .types import DiskParams, IdentityParams, NeedsParams, NetworkParams, Params, ServiceParams, SharedDisk
 
 CLUSTER_BOND = "habond"
 _BOND_MODES = ("active-backup", "802.3ad", "broadcast", "balance-rr", "balance-xor", "balance-tlb", "balance-alb")

@@ -14,7 +14,8 @@ from . import health
 from .prerequisites.clock import compare_clocks
 from .prerequisites.table import UNRECORDED
 from .risks import find_risks
-from .types import Config, NodeCluster, Params, PlannedChange
+from .state_types import PlannedChange
+from .types import Config, NodeCluster, Params
 
 #: A change of these needs no health check afterwards.
 _WITHOUT_HEALTH_CHECK = (*UNRECORDED, "hostname", "hosts", "ssh", "needs")

@@ -22,10 +22,9 @@ from ..host.network import resolve_neighbours
 from ..host.process import HostError, Run, poll
 from . import apply
 from .blocks import format_own_file
-from .change import DAEMON_RELOAD, MAY_FAIL
-from .prerequisites.networks import find_differences
+from .layout import DAEMON_RELOAD, MAY_FAIL
 from .state import GUARD_DIR, read_links
-from .types import Command, Guard, Link, PlannedChange
+from .state_types import Command, Guard, Link, Network, PlannedChange
 
 ROLLBACK_UNIT = "steadfast-network-rollback"
 CHANGE_UNIT = "steadfast-network-change"
@@ -158,3 +157,17 @@ def undo_change(run: Run) -> None:
     run(["systemctl", "start", f"{ROLLBACK_UNIT}.service"])
     if os.path.exists(GUARD_DIR):
         raise HostError(f"The rollback did not finish. See 'journalctl -u {ROLLBACK_UNIT}'")
+
+
+def find_differences(network: Network, links: Mapping[str, Link]) -> list[str]:
+    """Return how the kernel's interfaces differ from a network."""
+    name = network["name"]
+    if name not in links:
+        return [f"there is no {name}"]
+    differences = [
+        f"{name} lacks {address}" for address in network["addresses"] if address not in links[name]["addresses"]
+    ]
+    differences += [f"{name} has the MTU {links[name]['mtu']}"] if network["mtu"] not in (0, links[name]["mtu"]) else []
+    return differences + [
+        f"{port} is not in {name}" for port in network["ports"] if port not in links or links[port]["master"] != name
+    ]

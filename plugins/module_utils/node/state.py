@@ -7,6 +7,7 @@ from __future__ import annotations
 import contextlib
 import errno
 import glob
+import hashlib
 import os
 import platform
 import re
@@ -18,34 +19,31 @@ from concurrent.futures import ThreadPoolExecutor
 
 from ..host import listeners, network, packet_filter, systemd
 from ..host.files import read_text
-from ..host.inspection import resolve_name
 from ..host.machine import list_update_timers, read_machine_id
 from ..host.packages import detect_os_family, find_missing
 from ..host.process import Run
 from ..host.selinux import has_selinux, read_path_aliases
 from ..trust.commands import PATH
-from . import apply, host_firewall
-from .change import get_recorded
-from .prerequisites import clock, disks, kernel, managers, members, networks, selinux, updates
-from .types import Clock, Connection, Disk, Link, Needs, Selinux, State
+from . import apply, host_firewall, layout
+from .state_types import Clock, Connection, Disk, Link, Needs, Reading, Selinux
 
 #: has the scripts of a network change that is not confirmed yet
 GUARD_DIR = "/var/lib/steadfast-network"
 _PROGRAMS = ("nft", "chronyc", "semanage", "iscsiadm", "multipath")
 _DAEMONS = ("heartbeat", "keepalived", "corosync", "*redis*", "*elasticsearch*", "*tomcat*")
 _LOOPBACK = re.compile(r"(::ffff:)?127\.|::1$")
-_TIMERS = [timer for timers in updates.TIMERS.values() for timer in timers]
+_TIMERS = [timer for timers in layout.TIMERS.values() for timer in timers]
 #: prerequisite -> the patterns of its files, and its units
 _FILES_AND_UNITS: dict[str, tuple[Iterable[str], Iterable[str]]] = {
-    "always": ([members.HOSTNAME, members.HOSTS, *members.FIREWALL_FILES], [members.FIREWALL_UNIT]),
-    "ssh": ([members.KEY, members.HOST_KEY, members.AUTHORIZED, members.KNOWN_HOSTS], []),
-    "network": ([pattern for patterns in managers.PATTERNS.values() for pattern in patterns], managers.UNITS.values()),
-    "time": (dict(clock.CHRONY.values()).values(), [*dict(clock.CHRONY.values()), *clock.OTHER_DAEMONS]),
-    "sysctl": ([kernel.SYSCTL], []),
-    "watchdog": ([kernel.WATCHDOG], [kernel.WATCHDOG_UNIT]),
-    "updates": ([updates.APT, *map(updates.DROP_IN.format, _TIMERS)], _TIMERS),
-    "iscsi": ([disks.INITIATOR], []),
-    "disks": ([disks.RULES, disks.MULTIPATH], [disks.MULTIPATHD]),
+    "always": ([layout.HOSTNAME, layout.HOSTS, *layout.FIREWALL_FILES], [layout.FIREWALL_UNIT]),
+    "ssh": ([layout.KEY, layout.HOST_KEY, layout.AUTHORIZED, layout.KNOWN_HOSTS], []),
+    "network": ([pattern for patterns in layout.PATTERNS.values() for pattern in patterns], layout.UNITS.values()),
+    "time": (dict(layout.CHRONY.values()).values(), [*dict(layout.CHRONY.values()), *layout.OTHER_DAEMONS]),
+    "sysctl": ([layout.SYSCTL], []),
+    "watchdog": ([layout.WATCHDOG], [layout.WATCHDOG_UNIT]),
+    "updates": ([layout.APT, *map(layout.DROP_IN.format, _TIMERS)], _TIMERS),
+    "iscsi": ([layout.INITIATOR], []),
+    "disks": ([layout.RULES, layout.MULTIPATH], [layout.MULTIPATHD]),
 }
 
 
@@ -63,7 +61,7 @@ def list_needed_names(all_needs: Iterable[Needs]) -> dict[str, list[str]]:
     return names
 
 
-def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> State:
+def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> Reading:
     """Return the state of this node. Raises HostError if its record is damaged."""
     record = apply.read_record()
     names = {name: set(entries) for name, entries in requested.items()}
@@ -74,7 +72,7 @@ def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> State:
     paths = [path for patterns, _units in parts for pattern in patterns for path in sorted(glob.glob(pattern))]
     unit_names = [*(unit for _patterns, units in parts for unit in units), *names.get("services", ())]
     units = systemd.read_units(run, unit_names, "ActiveState", "UnitFileState")
-    state: State = {
+    state: Reading = {
         "running": False,
         "problems": [],
         "record": record,
@@ -92,7 +90,7 @@ def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> State:
         # netplan enables networkd again at each boot, as enabled-runtime.
         "enabled": [name for name, unit in units.items() if unit.get("UnitFileState", "").startswith("enabled")],
         "daemons": _list_active(systemd.read_units(run, [f"{name}.service" for name in _DAEMONS], "ActiveState")),
-        "firewall": _check_firewall(run) if members.FIREWALL_TOOL in paths else [],
+        "firewall": _check_firewall(run) if layout.FIREWALL_TOOL in paths else [],
         "host_firewall": host_firewall.read_firewall(run),
         "filter_tables": packet_filter.read_tables(run),
         "member_files": sorted(filter(glob.glob, names.get("member_files", ()))),
@@ -108,10 +106,12 @@ def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> State:
     return state
 
 
-def _add_requested(run: Run, state: State, names: Mapping[str, Collection[str]]) -> None:
+def _add_requested(run: Run, state: Reading, names: Mapping[str, Collection[str]]) -> None:
     if "host_names" in names:
         with ThreadPoolExecutor() as pool:
-            state["resolved_names"] = dict(zip(names["host_names"], pool.map(resolve_name, names["host_names"])))
+            state["resolved_names"] = dict(
+                zip(names["host_names"], pool.map(network.resolve_name, names["host_names"]))
+            )
         entries = [entry for link in network.read_links(run) for entry in link.get("addr_info", ())]
         state["local_addresses"] = [entry["local"] for entry in entries if entry.get("scope") != "host"]
     if "member_files" in names:
@@ -122,14 +122,14 @@ def _add_requested(run: Run, state: State, names: Mapping[str, Collection[str]])
         state["links"] = read_links(run)
         state["has_bonding"] = _has_module(run, "bonding")
         state["used_by"] = {
-            unit: networks.find_named_links(read_text(path), state["links"])
-            for unit, path in networks.CONFIG_FILES.items()
+            unit: find_named_links(read_text(path), state["links"])
+            for unit, path in layout.CONFIG_FILES.items()
             if unit in state["daemons"]
         }
         state["is_guarded"] = any(os.path.exists(f"{GUARD_DIR}/{name}") for name in ("pending", "undoing"))
     if "time" in names:
-        state["time"] = _read_clock(run, clock.find_daemon(state))
-        recorded = get_recorded(state).get("time", {}).get("servers", [])
+        state["time"] = _read_clock(run, find_daemon(state))
+        recorded = state["record"].get("time", {}).get("wanted", {}).get("servers", [])
         # A lookup can take long, so those that are in use are looked up only if the clock has no source.
         servers = set(names.get("time_servers", ()))
         servers = servers.difference(recorded) if state["time"]["source"] else servers.union(recorded)
@@ -141,10 +141,12 @@ def _add_requested(run: Run, state: State, names: Mapping[str, Collection[str]])
             "loaded": [name for name in names["watchdog"] if os.path.isdir(f"/sys/module/{name}")],
         }
     if "iscsi" in names or "disks" in names:
-        taken = get_recorded(state).get("disks", {}).get("names", {}).values()
+        taken = state["record"].get("disks", {}).get("wanted", {}).get("names", {}).values()
         state["iscsi"] = {"sessions": _read_iscsi(run, "session"), "records": _read_iscsi(run, "node")}
         state["disks"] = _read_disks(run, set(names.get("disks", ())) - set(taken))
-        state["disk_names"] = [os.path.basename(path) for path in glob.glob(f"{disks.NAMES}/*") if os.path.exists(path)]
+        state["disk_names"] = [
+            os.path.basename(path) for path in glob.glob(f"{layout.NAMES}/*") if os.path.exists(path)
+        ]
 
 
 def _is_unknown_name(name: str) -> bool:
@@ -172,7 +174,7 @@ def _list_active(units: Mapping[str, systemd.Unit]) -> list[str]:
 
 
 def _check_firewall(run: Run) -> list[str]:
-    code, output, error_output = run([*members.FIREWALL_COMMAND, "check"])
+    code, output, error_output = run([*layout.FIREWALL_COMMAND, "check"])
     return [f"firewall: {line}" for line in (output or error_output).splitlines()[-1:]] if code else []
 
 
@@ -215,7 +217,7 @@ def read_links(run: Run) -> dict[str, Link]:
 
 
 def _read_clock(run: Run, daemon: str) -> Clock:
-    if daemon in clock.OTHER_DAEMONS:
+    if daemon in layout.OTHER_DAEMONS:
         if run(["timedatectl", "show", "--value", "--property=NTPSynchronized"])[1].strip() != "yes":
             return {"source": "", "offset": None}
         output = run(["timedatectl", "timesync-status"])[1] if "timesyncd" in daemon else ""
@@ -237,7 +239,7 @@ def _read_selinux(run: Run, settings: Collection[str]) -> Selinux:
     policy: dict[str, str] = {}
     local: dict[str, str] = {}
     aliases = read_path_aliases() if settings else {}
-    names = {setting: selinux.resolve_alias(setting, aliases) for setting in settings}
+    names = {setting: resolve_alias(setting, aliases) for setting in settings}
     for kind in {setting.split()[0] for setting in settings}:
         if kind == "boolean":
             booleans = re.findall(r"(\w+) --> (on|off)", run(["getsebool", "-a"])[1])
@@ -245,11 +247,11 @@ def _read_selinux(run: Run, settings: Collection[str]) -> Selinux:
             continue
         if kind == "rule":
             modules = run(["semodule", "--list-modules"])[1].split()
-            local.update({setting: "on" for setting in settings if selinux.name_module(setting) in modules})
+            local.update({setting: "on" for setting in settings if name_module(setting) in modules})
             continue
-        local.update(selinux.parse_labels(run(["semanage", kind, "--list", "--locallist"])[1]))
+        local.update(parse_labels(run(["semanage", kind, "--list", "--locallist"])[1]))
         if any(setting.startswith(kind) and setting not in local for setting in names.values()):
-            policy.update(selinux.parse_labels(run(["semanage", kind, "--list"])[1]))
+            policy.update(parse_labels(run(["semanage", kind, "--list"])[1]))
     in_force = {**policy, **local}
     return {
         "now": {setting: in_force[name] for setting, name in names.items() if name in in_force},
@@ -305,3 +307,47 @@ def _describe_content(run: Run, device: str) -> str:
     except OSError as error:
         return "a SCSI reservation" if error.errno == errno.EBADE else f"data that cannot be read ({error.strerror})"
     return "an SBD header" if start.startswith(b"SBD_SBD_") else "unknown data" if start.strip(b"\0") else ""
+
+
+def find_daemon(state: Reading) -> str:
+    """Return the unit that keeps the time; empty if there is none."""
+    return next(
+        (unit for unit in (layout.CHRONY[state["os_family"]][0], *layout.OTHER_DAEMONS) if unit in state["active"]), ""
+    )
+
+
+def find_named_links(text: str, links: Mapping[str, Link]) -> list[str]:
+    """Return the interfaces that a configuration names, itself or by an address. If it names none, it may use any."""
+    words = set(re.split(r"[\s,]+", re.sub(r"#.*", "", text)))
+    words_by_link = {
+        name: {name, *(address.partition("/")[0] for address in link["addresses"])} for name, link in links.items()
+    }
+    return [name for name in links if words_by_link[name] & words] or list(links)
+
+
+def parse_labels(output: str) -> dict[str, str]:
+    """Return setting -> type, from the output of ``semanage port --list`` and ``semanage fcontext --list``."""
+    labels = {}
+    for kind, protocol, numbers in re.findall(r"(?m)^(\w+) +(tcp|udp) +(.*)$", output):
+        labels.update({f"port {protocol}/{number.strip()}": kind for number in numbers.split(",")})
+    for pattern, kind in re.findall(
+        rf"(?m)^(/\S+){re.escape(layout.SUBTREE_PATTERN)} +all files +\w+:\w+:(\w+)", output
+    ):
+        labels["fcontext " + pattern.replace("\\", "")] = kind
+    return labels
+
+
+def resolve_alias(setting: str, aliases: Mapping[str, str]) -> str:
+    """Return a setting as semanage takes it. It refuses a directory that the policy knows under another name."""
+    kind, name = setting.split()
+    matching = [alias for alias in aliases if kind == "fcontext" and f"{name}/".startswith(f"{alias}/")]
+    if not matching:
+        return setting
+    alias = max(matching, key=len)
+    return f"{kind} {aliases[alias]}{name.removeprefix(alias)}"
+
+
+def name_module(setting: str) -> str:
+    """Return the name of the policy module for a setting 'rule …'. Another rule gets another name."""
+    source = setting.split()[1].partition(":")[0]
+    return f"steadfast_{source}_{hashlib.sha256(setting.encode()).hexdigest()[:8]}"

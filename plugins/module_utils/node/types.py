@@ -4,33 +4,12 @@
 
 from __future__ import annotations
 
-from typing import Any, Optional, TypedDict
+from typing import Optional, TypedDict
 
 from ..catalogue.finding import FindingData
-from ..host.packages import OsFamily
-from ..host.packet_filter import Table
 from ..pipeline.types import Cluster, CommonParams, CommonState, CommonValidation, Host
-from .firewall_types import FirewallParams, FirewallWanted, HostFirewall, Probe
-
-#: The words of a command. If the first is "-", the command may fail.
-Command = list[str]
-
-
-class Network(TypedDict):
-    """An interface or a bond with its addresses."""
-
-    #: the variable that declares it
-    variable: str
-    name: str
-    #: with prefix length
-    addresses: list[str]
-    #: the ports of a bond; empty for a plain interface
-    ports: list[str]
-    mode: str
-    #: 0 leaves it as it is
-    mtu: int
-    gateway: str
-    dns: list[str]
+from .firewall_types import FirewallParams, FirewallWanted, Probe
+from .state_types import Link, Needs, Network, PlannedChange, Reading
 
 
 class SharedDisk(TypedDict):
@@ -39,18 +18,6 @@ class SharedDisk(TypedDict):
     name: str
     wwid: str
     has_our_data: bool
-
-
-class Needs(TypedDict, total=False):
-    """What a role needs of the kernel and the clock. A need that is off is left out."""
-
-    sysctl: dict[str, str]
-    selinux: dict[str, str]
-    time: list[str]
-    #: the driver
-    watchdog: list[str]
-    #: what it sends from, beside the first address of each interface
-    addresses: list[str]
 
 
 class IdentityParams(TypedDict):
@@ -132,148 +99,11 @@ class Params(PlainParams, IdentityParams, FirewallParams, NetworkParams, DiskPar
     """The checked variables of one host, and what its system needs."""
 
 
-class Link(TypedDict):
-    """An interface."""
-
-    addresses: list[str]
-    #: its first static address of each IP version; the others may be VIPs
-    primary_addresses: list[str]
-    gateways: list[str]
-    mac: str
-    mtu: int
-    master: str
-    is_up: bool
-    has_carrier: bool
-    #: the UUID of its NetworkManager connection, or ''
-    profile: str
-
-
-class Disk(TypedDict):
-    """A disk with all its paths."""
-
-    #: device name -> its SCSI state
-    paths: dict[str, str]
-    sessions: list[str]
-    is_multipath: bool
-    is_busy: bool
-    #: what it holds, in words; '' if it is blank or was not read
-    content: str
-
-
-class Clock(TypedDict):
-    """The time of a node."""
-
-    #: '' unless the clock is synchronised
-    source: str
-    #: seconds ahead of the source
-    offset: Optional[float]
-
-
-class Watchdog(TypedDict):
-    """The watchdog device, and those of the requested drivers that exist and that are loaded."""
-
-    has_device: bool
-    available: list[str]
-    loaded: list[str]
-
-
-class Iscsi(TypedDict):
-    """The open sessions, and those that iscsiadm has a record of."""
-
-    sessions: list[str]
-    records: list[str]
-
-
-class Selinux(TypedDict):
-    """The requested settings: those in force, and those that were set on this node."""
-
-    now: dict[str, str]
-    local: dict[str, str]
-    #: see ``read_path_aliases``
-    aliases: dict[str, str]
-
-
-class Connection(TypedDict, total=False):
-    """Ansible's SSH session; empty without one."""
-
-    source: str
-    port: int
-
-
-class RecordEntry(TypedDict, total=False):
-    """What the node has recorded about one prerequisite. ``Before`` and ``Wanted`` have the shapes."""
-
-    before: Any
-    wanted: Any
-    #: whether a change has begun and not finished
-    is_open: bool
-
-
-class _OptionalState(TypedDict, total=False):
-    """What is read only for a prerequisite that is requested or recorded."""
-
-    links: dict[str, Link]
-    has_bonding: bool
-    #: unit of a cluster daemon -> the interfaces that it uses
-    used_by: dict[str, list[str]]
-    #: whether a network change waits for its rollback
-    is_guarded: bool
-    time: Clock
-    #: the time servers whose names do not resolve
-    unknown_names: list[str]
-    #: each name that a member needs -> its addresses on this node
-    resolved_names: dict[str, list[str]]
-    local_addresses: list[str]
-    watchdog: Watchdog
-    iscsi: Iscsi
-    #: by WWID
-    disks: dict[str, Disk]
-    disk_names: list[str]
-    #: Added on the controller: its time before and after it has read the node.
-    read_between: list[float]
-    #: see ``Params``
-    package_names: dict[str, str]
-
-
-class State(CommonState, _OptionalState):
-    """The result of the module node_info."""
-
-    record: dict[str, RecordEntry]
-    os_family: OsFamily
-    hostname: str
-    is_container: bool
-    #: equal for hosts on one physical machine, as far as they can see that
-    machine_id: str
-    has_automatic_updates: bool
-    has_selinux: bool
-    programs: list[str]
-    #: path -> text
-    files: dict[str, str]
-    connection: Connection
-    #: of the units that the prerequisites use: those that exist, that run, and that start at boot
-    units: list[str]
-    active: list[str]
-    enabled: list[str]
-    #: the units of cluster daemons that run
-    daemons: list[str]
-    #: how the kernel's rules differ from the openings
-    firewall: list[str]
-    host_firewall: HostFirewall
-    #: the rules in force
-    filter_tables: list[Table]
-    #: For systems with ``MemberPorts``: the patterns that match a file, the TCP ports that wait for other hosts,
-    #: and whether the kernel refuses nftables, as in some containers.
-    member_files: list[str]
-    listening_ports: list[int]
-    is_nft_refused: bool
-    missing_packages: list[str]
-    sysctl: dict[str, str]
-    selinux: Selinux
-    #: the node's time, in seconds since 1970
-    now: float
-
-
 # What is wanted of each prerequisite. An empty value means that it is undone.
+
+
+class State(CommonState, Reading):
+    """The result of the module node_info, as the steps take it."""
 
 
 class NetworkWanted(TypedDict, total=False):
@@ -391,37 +221,6 @@ class Values(TypedDict):
     probes: list[Probe]
     #: the traffic that its own firewall does not let out
     findings: list[FindingData]
-
-
-class Guard(TypedDict, total=False):
-    """What a network change needs for its test and its rollback."""
-
-    coming: list[Network]
-    going: list[Network]
-    #: the commands of the rollback
-    back: list[Command]
-    #: the addresses that have to answer
-    reach: list[str]
-    #: the time until the rollback
-    seconds: int
-
-
-class PlannedChange(TypedDict):
-    """One change on one node: the argument of the module node_apply."""
-
-    prerequisite: str
-    action: str
-    reasons: list[str]
-    clients: str
-    packages: list[str]
-    first: list[Command]
-    files: dict[str, str]
-    commands: list[Command]
-    #: what is recorded; ``wanted`` is None for a change that has no record
-    before: Any
-    wanted: Any
-    is_early: bool
-    guard: Guard
 
 
 class Config(TypedDict):

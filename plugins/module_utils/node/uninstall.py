@@ -9,10 +9,13 @@ from collections.abc import Collection, Mapping
 from typing import Optional
 
 from ..uninstall.types import Footprint
-from .change import DAEMON_RELOAD, Change, get_before, get_recorded
+from . import layout
+from .change import Change, get_before, get_recorded
+from .layout import DAEMON_RELOAD
 from .prerequisites import members, openings
 from .prerequisites.table import compute_change
-from .types import PlannedChange, State, Wanted
+from .state_types import PlannedChange
+from .types import State, Wanted
 
 #: They go when they are empty.
 DIRECTORIES = ("/etc/steadfast", "/usr/local/lib/steadfast", "/etc/systemd/system/nftables.service.d")
@@ -29,7 +32,7 @@ def plan_undo(state: State, system: str, footprint: Footprint, others: Mapping[s
     wanted.update(_drop_needs(recorded, system))
     changes = [_to_planned("firewall", change, None) for change in _plan_firewall(state, system, footprint, is_last)]
     if is_last and get_before(state).get("ssh", {}).get("is_key_new"):
-        files = dict.fromkeys([members.KEY, members.KEY.removesuffix(".pub")], "")
+        files = dict.fromkeys([layout.KEY, layout.KEY.removesuffix(".pub")], "")
         changes.append(_to_planned("ssh", Change("remove the SSH key of root", files=files), None))
     for name, value in wanted.items():
         if name in state["record"] and (value != recorded.get(name) or state["record"][name].get("is_open")):
@@ -79,7 +82,7 @@ def _drop_settings(present: dict[str, str], leaving: dict[str, str], others: lis
 
 def _plan_firewall(state: State, system: str, footprint: Footprint, is_last: bool) -> list[Change]:
     """Remove the openings of the system. Those of the inventory go with the last system, except the one for SSH."""
-    if members.FIREWALL_TOOL not in state["files"]:
+    if layout.FIREWALL_TOOL not in state["files"]:
         return []
     content = members.read_openings(state)
     present = content.get("openings", [])
@@ -96,8 +99,8 @@ def _plan_firewall(state: State, system: str, footprint: Footprint, is_last: boo
         return [Change(change.action, first=change.first, files=change.files, commands=[DAEMON_RELOAD])]
     if staying == present and not (footprint.openings and state["firewall"]):
         return []
-    files = {members.OPENINGS: json.dumps(content, indent=4, sort_keys=True) + "\n"}
-    change = Change("remove its firewall openings", files=files, commands=[[*members.FIREWALL_COMMAND, "apply"]])
+    files = {layout.OPENINGS: json.dumps(content, indent=4, sort_keys=True) + "\n"}
+    change = Change("remove its firewall openings", files=files, commands=[[*layout.FIREWALL_COMMAND, "apply"]])
     return [change if members.needs_unit(content) else members.apply_without_unit(change, state)]
 
 

@@ -12,7 +12,7 @@ from ..trust.files import describe_unsafe_files, format_refusal
 from .firewall_types import Probe
 from .gates import TRAFFIC_BLOCKED
 from .host_firewall import find_blocked
-from .prerequisites.members import FIREWALL_TOOL
+from .layout import FIREWALL_TOOL
 
 
 def send_probes(host: str, probes: Sequence[Probe]) -> list[FindingData]:

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from ..catalogue.finding import Finding
 from ..catalogue.peers import is_loopback
 from ..pipeline.errors import ValidationError, group_by_message, raise_errors
-from . import member_ports, probes
+from . import layout, member_ports, probes
 from .blocks import split_block
 from .change import get_recorded
 from .firewall_types import FirewallWanted, Probe
@@ -19,7 +19,8 @@ from .outgoing import check_outgoing
 from .prerequisites import disks, hosts, members, networks, trust, updates
 from .prerequisites.managers import list_devices
 from .scope import CHORES, SETTINGS, does_chores
-from .types import Needs, Network, NodeCluster, Params, SshWanted, State, UpdatesWanted, Values, Wanted
+from .state_types import Needs, Network
+from .types import NodeCluster, Params, SshWanted, State, UpdatesWanted, Values, Wanted
 
 
 def compute_values(cluster: NodeCluster) -> dict[str, Values]:
@@ -69,7 +70,7 @@ def _compute_settings(cluster: NodeCluster, host: str) -> Wanted:
         if not params["addresses"]:
             raise ValidationError(f"node_addresses: no address is known for {params['name']}. Set it for this host")
         peers = list(_get_members(cluster, host).values())
-        wanted["hosts"] = {"rows": hosts.build_rows(state["files"].get(members.HOSTS, ""), peers)}
+        wanted["hosts"] = {"rows": hosts.build_rows(state["files"].get(layout.HOSTS, ""), peers)}
     if "firewall" in params["scope"]:
         closed = member_ports.choose_closed(cluster, host)
         if closed or members.is_firewall_opened(params, state) or member_ports.keeps_closed_ports(params, state):
@@ -105,7 +106,7 @@ def _needs_hosts_file(cluster: NodeCluster, host: str) -> bool:
     """Return whether a host has our block, or needs a name that the block would correct. An alias is a request."""
     params = cluster.params[host]
     state = cluster.states[host]
-    if "hosts" in state["record"] or split_block(state["files"].get(members.HOSTS, ""))[1]:
+    if "hosts" in state["record"] or split_block(state["files"].get(layout.HOSTS, ""))[1]:
         return True
     resolved = state.get("resolved_names", {})
     if params["addresses"] and any(resolved.get(name) == [] for name in hosts.list_names(params)):
@@ -200,14 +201,14 @@ def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:
             member=name,
             names=[*hosts.list_names(peer), *peer["addresses"], *_list_declared_addresses(peer)],
             sources=_list_sources(cluster, name),
-            key=cluster.states[name]["files"].get(members.KEY, ""),
-            host_key=cluster.states[name]["files"].get(members.HOST_KEY, ""),
+            key=cluster.states[name]["files"].get(layout.KEY, ""),
+            host_key=cluster.states[name]["files"].get(layout.HOST_KEY, ""),
         )
         for name, peer in peers.items()
         if peer["manage_ssh_trust"]
     ]
     complete = [identity for identity in identities if identity.key and identity.host_key]
-    authorized, known_hosts = (state["files"].get(path, "") for path in (members.AUTHORIZED, members.KNOWN_HOSTS))
+    authorized, known_hosts = (state["files"].get(path, "") for path in (layout.AUTHORIZED, layout.KNOWN_HOSTS))
     clusters = trust.merge_clusters(get_recorded(state).get("ssh", {}).get("clusters", {}), params)
     trusted = set(params["members"]).union(*clusters.values())
     # --limit hides members. It does not remove them.

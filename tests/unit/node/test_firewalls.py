@@ -11,8 +11,7 @@ from contextlib import nullcontext
 from typing import Any
 
 import pytest
-from module_utils.node import addresses, host_firewall, risks
-from module_utils.node.prerequisites import members
+from module_utils.node import addresses, host_firewall, layout, risks
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import Cluster
 from node_plans import plan_hosts
@@ -57,7 +56,7 @@ def list_probes(states: dict[str, Any], **variables: Any) -> list[str]:
 
 
 def read_openings(change: Any) -> Any:
-    return json.loads(change["files"][members.OPENINGS])
+    return json.loads(change["files"][layout.OPENINGS])
 
 
 @pytest.mark.parametrize(("name", "is_opened"), [("firewalld", True), ("ufw", True), ("nftables", False), ("", False)])
@@ -68,7 +67,7 @@ def test_by_default_the_ports_are_opened_or_tested(name: str, is_opened: bool) -
 
 def test_by_default_nothing_is_closed_and_a_member_that_is_down_is_no_error() -> None:
     change = render(make_states(), openings=[{**HEARTBEAT, "from": ["a", "b", "c"]}])["changes"]["firewall"]
-    assert members.FIREWALL_UNIT_PATH not in change["files"]
+    assert layout.FIREWALL_UNIT_PATH not in change["files"]
     assert read_openings(change)["is_exclusive"] is False
     assert read_openings(change)["openings"][0]["sources"] == ["192.0.2.2", "192.0.2.3"]
 

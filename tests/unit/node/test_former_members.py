@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from module_utils.node.prerequisites import members
+from module_utils.node import layout
 from module_utils.pipeline.errors import ValidationError
 from node_plans import plan_hosts
 from node_platforms import build_params, build_state
@@ -31,10 +31,10 @@ def states(switch: str) -> dict[str, Any]:
     nodes: dict[str, Any] = {host: build_state("EL 9") for host in "abc"}
     for state in nodes.values():
         state["host_firewall"]["name"] = ""
-        state["files"].update(dict.fromkeys([members.KEY, members.HOST_KEY], "ssh-ed25519 AAAA root\n"))
+        state["files"].update(dict.fromkeys([layout.KEY, layout.HOST_KEY], "ssh-ed25519 AAAA root\n"))
     run_role(nodes, switch, "abc")
     if switch == "manage_firewall":
-        nodes["a"]["files"][members.FIREWALL_TOOL] = "# the former tool"
+        nodes["a"]["files"][layout.FIREWALL_TOOL] = "# the former tool"
     else:
         del nodes["a"]["record"]["ssh"]["wanted"]["is_by_cluster"]
     return nodes

@@ -9,15 +9,14 @@ from typing import Any
 
 import pytest
 from first_examples import SYSTEMS, make_facts, make_run
-from module_utils.node import health
+from module_utils.node import health, layout
 from module_utils.node.prerequisites import hosts, members
-from module_utils.node.state import build_state_arguments
-from module_utils.pipeline.types import StateQuery
+from module_utils.node.request import list_requested
 from node_plans import make_plan, plan_hosts, simulate_run
 from node_platforms import DEFAULTS, build_params, build_state
 
 BY_DEFAULT = {"manage_hosts": DEFAULTS["node_manage_hosts"]}
-KEYS = dict.fromkeys([members.KEY, members.HOST_KEY], "ssh-ed25519 AAAA root\n")
+KEYS = dict.fromkeys([layout.KEY, layout.HOST_KEY], "ssh-ed25519 AAAA root\n")
 CLUSTERS = {"keepalived": ["a", "b"], "redis_cluster": ["a", "c"]}
 WITH_NAME = {
     "heartbeat": {"heartbeat_links": [{"peer_addresses": ["b"]}]},
@@ -77,8 +76,7 @@ def test_the_hosts_file_is_written_only_for_a_wrong_name(needs: Any, resolved: A
 
 def test_a_node_looks_up_the_names_that_other_members_have_in_their_variables() -> None:
     params = build_params("a", time_servers=["a", "pool.example.com"])
-    query = StateQuery(params, lambda _host, name: {"__node_needed_names": ["b"]}[name], "a", [])
-    assert build_state_arguments(query)["requested"]["host_names"] == ["a", "b"]
+    assert list_requested(params, ["b"])["host_names"] == ["a", "b"]
 
 
 @pytest.mark.parametrize("request_", [{"manage_hosts": True}, {**BY_DEFAULT, "aliases": ["www"]}])
@@ -86,7 +84,7 @@ def test_an_earlier_block_stays_and_gets_new_members(request_: dict[str, Any]) -
     state = make_state()
     simulate_run(state, **request_)
     simulate_run(state, {"b": make_state()}, **BY_DEFAULT)
-    assert "192.0.2.2 a\n192.0.2.3 b\n" in state["files"][members.HOSTS]
+    assert "192.0.2.2 a\n192.0.2.3 b\n" in state["files"][layout.HOSTS]
 
 
 def test_one_play_for_both_systems_and_one_for_each_give_the_same_machine() -> None:

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 import yaml
-from module_utils.node import addresses, risks, uninstall
+from module_utils.node import addresses, layout, risks, uninstall
 from module_utils.node.prerequisites import members
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import Cluster
@@ -47,13 +47,13 @@ def run_role(states: States, absent: str = "", accept: Sequence[str] = (), **var
         state = states[host]
         for change in config["changes"].values():
             state["files"] = {path: text for path, text in {**state["files"], **change["files"]}.items() if text}
-        state.update(active=[members.FIREWALL_UNIT], enabled=[members.FIREWALL_UNIT])
+        state.update(active=[layout.FIREWALL_UNIT], enabled=[layout.FIREWALL_UNIT])
         state.update(member_files=[FILES], daemons=["steadfast-redis@7000.service"])
     return configs
 
 
 def read_closed(state: Any) -> dict[str, list[str]]:
-    openings = json.loads(state["files"].get(members.OPENINGS, "{}")).get("openings", [])
+    openings = json.loads(state["files"].get(layout.OPENINGS, "{}")).get("openings", [])
     return {opening["name"]: opening["sources"] for opening in openings if opening.get("is_closed")}
 
 
@@ -63,7 +63,7 @@ def test_a_new_cluster_closes_them_and_no_other_port(firewall: str) -> None:
     configs = run_role(states)
     assert read_closed(states["a"]) == {"bus": ADDRESSES[:2]}
     assert configs["a"]["changes"]["firewall"]["clients"] == "only listed sources reach tcp/17000"
-    assert members.FIREWALL_UNIT_PATH in states["a"]["files"]
+    assert layout.FIREWALL_UNIT_PATH in states["a"]["files"]
     assert run_role(states)["a"]["changes"] == {}
 
 
@@ -134,7 +134,7 @@ def test_the_play_of_another_system_changes_nothing_and_the_uninstall_leaves_no_
     assert run_role(states, **HEARTBEAT)["a"]["changes"] == {}
     assert run_role(states, **HEARTBEAT, manage_firewall=False)["a"]["changes"] == {}
     changes = uninstall.plan_undo(states["a"], "redis_cluster", Footprint(openings=["bus"]), {"heartbeat": Footprint()})
-    assert changes[0]["files"] == dict.fromkeys(members.FIREWALL_FILES, "")
+    assert changes[0]["files"] == dict.fromkeys(layout.FIREWALL_FILES, "")
 
 
 def test_the_operator_can_admit_another_host() -> None:
@@ -142,7 +142,7 @@ def test_the_operator_can_admit_another_host() -> None:
     run_role(
         states, firewall_openings=[{"name": "more", "protocol": "tcp", "port": "16000-18000", "from": ["10.0.0.1"]}]
     )
-    assert "10.0.0.1" in states["a"]["files"][members.OPENINGS]
+    assert "10.0.0.1" in states["a"]["files"][layout.OPENINGS]
     assert list(read_closed(states["a"])) == ["bus"]
 
 
@@ -195,7 +195,7 @@ def test_two_clusters_of_one_system_keep_their_openings(is_managed: bool) -> Non
 def test_other_users_are_shut_out_but_never_the_one_that_still_runs_the_daemon() -> None:
     def run_as(user: str) -> list[Any]:
         changes = run_role(states, **declare_redis(user=user))["a"]["changes"].values()
-        files = [json.loads(change["files"][members.OPENINGS]) for change in changes]
+        files = [json.loads(change["files"][layout.OPENINGS]) for change in changes]
         return [content["openings"][0].get("guard", {}).get("users") for content in files]
 
     states = make_states()
@@ -213,7 +213,7 @@ def test_a_daemon_that_listens_only_for_clients_keeps_them_until_the_end_of_the_
     states = make_states()
     states["a"]["listening_ports"] = [7000]
     changes = run_role(states, **declared, manage_firewall=True)["a"]["changes"].values()
-    files = [json.loads(change["files"][members.OPENINGS]) for change in changes]
+    files = [json.loads(change["files"][layout.OPENINGS]) for change in changes]
     assert ["guard" in content["openings"][0] for content in files] == [False, True]
 
 

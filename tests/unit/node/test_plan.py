@@ -14,10 +14,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from module_utils.host.process import HostError
-from module_utils.node import apply, health
+from module_utils.node import apply, health, layout
 from module_utils.node.blocks import BEGIN, END, append_block, remove_block, split_block
 from module_utils.node.plan import list_first_steps
-from module_utils.node.prerequisites import managers, members, networks, table, updates
+from module_utils.node.prerequisites import managers, table, updates
+from module_utils.node.state import find_named_links
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import Cluster
 from node_plans import EVERY_GATE, make_plan, plan_hosts, run_steps, simulate_run
@@ -27,7 +28,7 @@ from role_tasks import list_node_tasks
 
 ALL = SPEC["variables"]
 HOSTS_AND_TRUST = {"manage_hosts": True, "manage_ssh_trust": True}
-KEYS = dict.fromkeys([members.KEY, members.HOST_KEY, members.AUTHORIZED], "ssh-ed25519 AAAA root\n")
+KEYS = dict.fromkeys([layout.KEY, layout.HOST_KEY, layout.AUTHORIZED], "ssh-ed25519 AAAA root\n")
 CLUSTER_NETWORK = {"cluster_address": "10.0.0.1/24", "cluster_interfaces": ["eth1"]}
 DISK = {"paths": {"sda": "running"}, "sessions": [], "is_multipath": False, "is_busy": False, "content": ""}
 SHARED_DISK = {"shared_disks": [{"name": "data", "wwid": "36a"}]}
@@ -53,7 +54,7 @@ def test_nothing_is_done_unless_it_is_asked_for(state: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize("platform", SPEC["platforms"])
-@pytest.mark.parametrize("manager", managers.UNITS.values())
+@pytest.mark.parametrize("manager", layout.UNITS.values())
 @pytest.mark.parametrize("time_daemon", ["", "chrony.service", "chronyd.service", "systemd-timesyncd.service"])
 def test_an_undo_leaves_every_file_as_it_was(platform: str, manager: str, time_daemon: str) -> None:
     """With every manager and time daemon, because recorded facts do not say which ones run."""
@@ -187,9 +188,9 @@ def test_missing_variables_remove_no_network_and_no_disk(state: dict[str, Any]) 
 def test_no_flag_cuts_a_link_of_a_running_cluster(state: dict[str, Any], text: str, variables: dict[str, Any]) -> None:
     simulate_run(state, **CLUSTER_NETWORK)
     state["links"]["eth1"]["addresses"] = ["10.0.0.1/24"]
-    state["used_by"] = {"x": networks.find_named_links("bcast eth0", state["links"])}
+    state["used_by"] = {"x": find_named_links("bcast eth0", state["links"])}
     assert "network" in list_node_tasks(make_plan(state, accept=EVERY_GATE, **variables))
-    state["used_by"] = {"x": networks.find_named_links(text, state["links"])}
+    state["used_by"] = {"x": find_named_links(text, state["links"])}
     with pytest.raises(ValidationError, match="x uses eth1"):
         make_plan(state, accept=EVERY_GATE, **variables)
 
@@ -225,7 +226,7 @@ def test_openings_belong_to_their_system_and_close_last(state: dict[str, Any]) -
     assert [open_ports(system) for system in ("y", "x", "y", "x")] == [["firewall"], ["firewall"], [], []]
     assert simulate_run(state, manage_firewall=True) == {}
     assert open_ports("x", "10.0.0.9") == ["firewall", "last"]
-    every = json.loads(state["files"][members.OPENINGS])["openings"]
+    every = json.loads(state["files"][layout.OPENINGS])["openings"]
     assert [one["sources"] for one in every] == [["10.0.0.9"], ["192.0.2.2"]]
 
 
@@ -235,7 +236,7 @@ def test_an_opening_of_the_inventory_adds_to_those_of_each_system(state: dict[st
         changes = simulate_run(
             state, manage_firewall=True, needs=make_empty_needs([system]), openings=[needed], firewall_openings=more
         )
-        return [one["name"] for one in json.loads(state["files"][members.OPENINGS])["openings"] if changes]
+        return [one["name"] for one in json.loads(state["files"][layout.OPENINGS])["openings"] if changes]
 
     assert [open_ports(system, "web") for system in "xyxy"] == [["web", "x"], ["web", "x", "y"], [], []]
     assert open_ports("x") == ["x", "y"]
@@ -253,7 +254,7 @@ def test_any_play_closes_an_opening_of_the_inventory(
         firewall_openings=[{"name": "web", "port": 1, "from": ["a"]}],
     )
     simulate_run(state, manage_firewall=True, needs=make_empty_needs(closer))
-    assert json.loads(state["files"][members.OPENINGS])["openings"] == []
+    assert json.loads(state["files"][layout.OPENINGS])["openings"] == []
 
 
 @pytest.mark.parametrize("port", [22, "1-1024", [80, 22]])
@@ -280,7 +281,7 @@ def test_two_clusters_on_one_host_do_not_undo_each_other(state: dict[str, Any]) 
         return list(simulate_run(state, dict.fromkeys(others, bare), **variables))
 
     def get_trusted_hosts() -> str:
-        return "".join(row.split()[-1] for row in split_block(state["files"][members.AUTHORIZED])[1])
+        return "".join(row.split()[-1] for row in split_block(state["files"][layout.AUTHORIZED])[1])
 
     state["files"].update(KEYS)
     bare = copy.deepcopy(state)
@@ -312,7 +313,7 @@ def test_a_running_system_keeps_its_openings(state: dict[str, Any]) -> None:
     )
     running = {**state, "daemons": ["corosync.service"]}
     with pytest.raises(ValidationError, match="would remove the openings while corosync"):
-        make_plan({**running, "files": {members.FIREWALL_TOOL: "installed"}})
+        make_plan({**running, "files": {layout.FIREWALL_TOOL: "installed"}})
     ignored = {"manage_firewall": True, "ignored_systems": ["pacemaker"]}
     assert [bool(make_plan(one, **ignored).steps) for one in (running, state)] == [False, True]
 
@@ -329,7 +330,7 @@ def test_verify_finds_every_prerequisite_that_was_never_done(state: dict[str, An
 
 
 def test_verify_names_a_block_that_has_lost_a_mark(state: dict[str, Any]) -> None:
-    state["files"][members.AUTHORIZED] = append_block([BEGIN, "old key"], ["key"])
+    state["files"][layout.AUTHORIZED] = append_block([BEGIN, "old key"], ["key"])
     assert "has lost its BEGIN or END line" in health.find_problems({"a": state})[0]
 
 
@@ -341,9 +342,9 @@ def test_mistakes_that_cut_a_node_off_later_are_refused(state: dict[str, Any]) -
 
 
 def test_the_full_host_name_stays(state: dict[str, Any]) -> None:
-    state["files"][members.HOSTS] = "127.0.1.1 a.example.com a\n"
+    state["files"][layout.HOSTS] = "127.0.1.1 a.example.com a\n"
     assert [list(simulate_run(state, manage_hosts=True)) for _run in range(2)] == [["hosts"], []]
-    assert split_block(state["files"][members.HOSTS])[1] == ["192.0.2.2 a.example.com a"]
+    assert split_block(state["files"][layout.HOSTS])[1] == ["192.0.2.2 a.example.com a"]
 
 
 @pytest.mark.parametrize("time", [{"source": "", "offset": None}, {"source": "x", "offset": -0.6}])
@@ -386,9 +387,9 @@ def test_no_two_members_update_in_one_hour(earlier: set[str], now: set[str], hou
 
 
 def test_only_the_stanzas_of_our_interfaces_are_disabled() -> None:
-    texts = {managers.INTERFACES: "auto eth0 eth1\niface eth1 inet dhcp\n mtu 1\niface eth0 inet dhcp\n mtu 2\n"}
+    texts = {layout.INTERFACES: "auto eth0 eth1\niface eth1 inet dhcp\n mtu 1\niface eth0 inet dhcp\n mtu 2\n"}
     ours = managers.render_files("ifupdown", build_params("a", **CLUSTER_NETWORK)["networks"], texts)
-    assert [line[0] for line in ours[managers.INTERFACES].splitlines()[:5]] == list("a##i ")
+    assert [line[0] for line in ours[layout.INTERFACES].splitlines()[:5]] == list("a##i ")
     assert managers.render_files("ifupdown", [], ours) == texts
 
 
@@ -413,7 +414,7 @@ def test_an_interrupted_change_is_repeated(
 
 
 def test_a_refusal_after_the_network_change_names_it_and_no_later_step(state: dict[str, Any]) -> None:
-    state["files"][members.HOST_KEY] = KEYS[members.HOST_KEY]
+    state["files"][layout.HOST_KEY] = KEYS[layout.HOST_KEY]
     plan, configs = run_steps(state, **CLUSTER_NETWORK, **HOSTS_AND_TRUST)
     assert list_node_tasks(plan)[:2] == ["lock_cluster", "network"]
     assert "plan" in list_node_tasks(plan)

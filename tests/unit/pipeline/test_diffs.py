@@ -11,7 +11,7 @@ from first_examples import SYSTEMS, make_facts, make_run
 from module_utils.catalogue.finding import Finding
 from module_utils.catalogue.output import format_findings
 from module_utils.host.files import diff_texts
-from module_utils.node.prerequisites.members import FIREWALL_TOOL, FIREWALL_UNIT_PATH
+from module_utils.node.layout import FIREWALL_TOOL, FIREWALL_UNIT_PATH
 from module_utils.pipeline.render.diffs import format_diffs
 from pipeline_run import ROOT
 

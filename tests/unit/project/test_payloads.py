@@ -11,6 +11,7 @@ from __future__ import annotations
 from fnmatch import fnmatch
 from pathlib import Path
 
+import pytest
 from import_graph import Graph, build_graph
 
 #: Patterns in module_utils; ``*`` also matches ``/``.
@@ -25,6 +26,15 @@ CONTROLLER_ONLY = (
     "drill/engine/*",
     "drill/report/*",
     "drill/profile.py",
+    "node/config.py",
+    "node/health.py",
+    "node/machine.py",
+    "node/params.py",
+    "node/plan.py",
+    "node/request.py",
+    "node/risks.py",
+    "node/scope.py",
+    "node/values.py",
     "pipeline/system.py",
     "pipeline/plan.py",
     "pipeline/inventory/*",
@@ -55,8 +65,6 @@ EXCEPTIONS = {
     "systems/redis_cluster/read/state.py": "systems/redis_cluster/rules/catalogue.py",
     "systems/redis_cluster/rules/views.py": "catalogue/rules/members.py",
 }
-# EXEMPT: the role node has not been divided yet.
-EXEMPT = ("modules/node_info.py", "modules/node_step.py", "modules/node_apply.py", "module_utils/node/*")
 
 
 def is_controller_only(path: Path) -> bool:
@@ -75,8 +83,6 @@ def find_controller_imports(graph: Graph) -> list[str]:
     imports = []
     carried = [path for path in graph if path.parts[0] == "modules"]
     for path in carried:
-        if any(fnmatch(str(path), pattern) for pattern in EXEMPT):
-            continue
         for target in graph[path]:
             if is_controller_only(target):
                 if not is_exception(path, target):
@@ -91,3 +97,14 @@ def test_no_module_carries_code_of_the_controller(project: Path) -> None:
     files = [str(path) for path in graph]
     assert [name for name in CONTROLLER_ONLY if not any(fnmatch(file, f"module_utils/{name}") for file in files)] == []
     assert find_controller_imports(graph) == []
+
+
+@pytest.mark.parametrize("module", ["node_info", "node_apply", "node_probe"])
+def test_a_module_for_the_prerequisites_plans_no_change(project: Path, module: str) -> None:
+    """Only cluster_uninstall does that on a node."""
+    graph = build_graph(project / "plugins")
+    carried = [Path(f"modules/{module}.py")]
+    for path in carried:
+        carried += graph[path].difference(carried)
+    patterns = ("module_utils/node/prerequisites/*", "module_utils/node/types.py", "module_utils/pipeline/types.py")
+    assert [path for path in carried if any(fnmatch(str(path), pattern) for pattern in patterns)] == []

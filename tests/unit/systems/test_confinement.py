@@ -17,7 +17,9 @@ import tomcat_cluster
 import yaml
 from first_examples import make_facts
 from keepalived_group import Group
-from module_utils.node.prerequisites import clock, selinux
+from module_utils.node import layout
+from module_utils.node.prerequisites import selinux
+from module_utils.node.state import name_module, resolve_alias
 from node_platforms import build_params, build_state, plan_hosts
 from pipeline_run import ROOT, PipelineRun
 
@@ -134,7 +136,7 @@ def test_systemd_may_read_the_environment_files_of_tomcat() -> None:
 
 
 def test_chrony_gets_only_the_files_that_its_profile_and_its_policy_name() -> None:
-    assert find_unlabelled([path for _unit, path in clock.CHRONY.values()], list_labelled_paths("chrony")) == set()
+    assert find_unlabelled([path for _unit, path in layout.CHRONY.values()], list_labelled_paths("chrony")) == set()
 
 
 @pytest.mark.parametrize(
@@ -145,7 +147,7 @@ def test_chrony_gets_only_the_files_that_its_profile_and_its_policy_name() -> No
     ],
 )
 def test_a_directory_is_labelled_by_the_name_that_the_policy_has(aliases: dict[str, str], expected: str) -> None:
-    assert selinux.resolve_alias("fcontext /run/redis", aliases) == f"fcontext {expected}"
+    assert resolve_alias("fcontext /run/redis", aliases) == f"fcontext {expected}"
 
 
 def test_debians_policy_has_other_names_than_that_of_el() -> None:
@@ -160,7 +162,7 @@ def test_debians_policy_has_other_names_than_that_of_el() -> None:
 
 def test_a_rule_is_installed_once_and_removed_when_no_system_needs_it() -> None:
     setting = "rule redis_t:redis_runtime_t:sock_file:create,unlink"
-    module = selinux.name_module(setting)
+    module = name_module(setting)
     state = {**build_state("EL 9"), "selinux": {"now": {}, "local": {}, "aliases": {}}}
     state["programs"].append("semanage")
     change = selinux.plan_selinux({setting: "on"}, state)

@@ -17,7 +17,7 @@ import pytest
 from module_utils.host import mounts, systemd
 from module_utils.host.directories import DirectoryNeed
 from module_utils.host.process import HostError
-from module_utils.node.prerequisites import members
+from module_utils.node import layout
 from module_utils.node.uninstall import plan_undo
 from module_utils.uninstall import apply, packages, record
 from module_utils.uninstall.removal import Uninstall
@@ -250,10 +250,10 @@ def test_the_role_node_keeps_what_others_need() -> None:
 
 def test_the_opening_for_ssh_stays() -> None:
     openings = [{"name": port, "protocol": "tcp", "ports": [port], "systems": []} for port in ("22", "80")]
-    files = {members.FIREWALL_TOOL: "tool", members.OPENINGS: json.dumps({"openings": openings})}
+    files = {layout.FIREWALL_TOOL: "tool", layout.OPENINGS: json.dumps({"openings": openings})}
     state: Any = {"record": {}, "daemons": [], "connection": {}, "files": files}
     (change,) = plan_undo(state, "web", Footprint(), {})
-    assert json.loads(change["files"][members.OPENINGS])["openings"] == openings[:1]
+    assert json.loads(change["files"][layout.OPENINGS])["openings"] == openings[:1]
 
 
 def test_a_socket_that_the_node_had_is_left_alone(machine: Machine) -> None:

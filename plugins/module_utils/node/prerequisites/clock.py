@@ -7,35 +7,16 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 
 from ..blocks import DISABLED, append_block, remove_block
-from ..change import (
-    MAY_FAIL,
-    Change,
-    Observation,
-    check_running,
-    get_before,
-    list_packages,
-)
-from ..types import (
-    Command,
-    State,
-    TimeWanted,
-)
+from ..change import Change, Observation, check_running, get_before, list_packages
+from ..layout import CHRONY, MAY_FAIL, OTHER_DAEMONS
+from ..state import find_daemon
+from ..state_types import Command
+from ..types import State, TimeWanted
 
-#: family -> unit and configuration of chrony. Sources: Debian's package; chrony-client.md at
-#: github.com/canonical/ubuntu-server-documentation; chrony.spec of EL 9 at github.com/openela-main/chrony;
-#: for EL 10 vars/RedHat_10.yml and tasks/main.yml at github.com/linux-system-roles/timesync.
-CHRONY = {"Debian": ("chrony.service", "/etc/chrony/chrony.conf"), "RedHat": ("chronyd.service", "/etc/chrony.conf")}
-#: On Debian their packages have these names too, and apt removes them for chrony.
-OTHER_DAEMONS = ("systemd-timesyncd.service", "ntpsec.service", "ntp.service", "ntpd.service", "openntpd.service")
 #: Also sources.d: while a server with NTS there cannot be reached, chrony selects no server without NTS
 #: (chrony.conf(5), authselectmode).
 _SOURCES = ("pool", "server", "sourcedir /etc/")
 _MAX_CLOCK_DIFFERENCE_S = 1.0
-
-
-def find_daemon(state: State) -> str:
-    """Return the unit that keeps the time; empty if there is none."""
-    return next((unit for unit in (CHRONY[state["os_family"]][0], *OTHER_DAEMONS) if unit in state["active"]), "")
 
 
 def plan_time(wanted: TimeWanted, state: State) -> Change:

@@ -9,33 +9,16 @@ from collections.abc import Collection, Iterator
 from ...catalogue.finding import Finding
 from ...pipeline.errors import ValidationError, suggest
 from ..blocks import DISABLED, append_block, format_own_file, remove_block
-from ..change import (
-    MAY_FAIL,
-    Change,
-    Observation,
-    check_running,
-    get_before,
-    get_recorded,
-    list_packages,
-)
+from ..change import Change, Observation, check_running, get_before, get_recorded, list_packages
 from ..gates import REMOVES_DISK
-from ..types import (
-    Command,
-    DisksWanted,
-    IscsiWanted,
-    Params,
-    State,
-)
+from ..layout import INITIATOR, MAY_FAIL, MULTIPATH, MULTIPATHD, NAMES, RULES
+from ..state_types import Command
+from ..types import DisksWanted, IscsiWanted, Params, State
 
-INITIATOR = "/etc/iscsi/initiatorname.iscsi"
 #: family -> the unit that logs in at boot. Sources: Debian's package; iscsi-initiator-or-client.md at
 #: github.com/canonical/ubuntu-server-documentation; the spec files of EL 9 and 10 at
 #: github.com/openela-main/iscsi-initiator-utils.
 LOGIN = {"Debian": "open-iscsi.service", "RedHat": "iscsi.service"}
-RULES = "/etc/udev/rules.d/99-steadfast-disks.rules"
-NAMES = "/dev/disk/cluster"
-MULTIPATH = "/etc/multipath.conf"
-MULTIPATHD = "multipathd.service"
 _SETTLE = ["udevadm", "settle"]
 
 

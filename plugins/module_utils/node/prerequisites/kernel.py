@@ -8,22 +8,9 @@ from collections.abc import Mapping
 
 from ...pipeline.errors import ValidationError
 from ..blocks import format_own_file
-from ..change import (
-    DAEMON_RELOAD,
-    MAY_FAIL,
-    Change,
-    check_running,
-    get_before,
-)
-from ..types import (
-    State,
-    WatchdogWanted,
-)
-
-#: read after 99-sysctl.conf, so that a boot ends with the same values as a run
-SYSCTL = "/etc/sysctl.d/99-z-steadfast-node.conf"
-WATCHDOG_UNIT = "steadfast-watchdog.service"
-WATCHDOG = f"/etc/systemd/system/{WATCHDOG_UNIT}"
+from ..change import Change, check_running, get_before
+from ..layout import DAEMON_RELOAD, MAY_FAIL, SYSCTL, WATCHDOG, WATCHDOG_UNIT
+from ..types import State, WatchdogWanted
 
 
 def plan_sysctl(wanted: Mapping[str, str], state: State) -> Change:

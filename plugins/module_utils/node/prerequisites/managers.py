@@ -12,24 +12,9 @@ import uuid
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from ..blocks import DISABLED, append_block, format_own_file, remove_block
-from ..types import (
-    Network,
-)
+from ..layout import INTERFACES, KEYFILE, NETWORKD, PATTERNS
+from ..state_types import Network
 
-UNITS = {
-    "NetworkManager": "NetworkManager.service",
-    "networkd": "systemd-networkd.service",
-    "ifupdown": "networking.service",
-}
-#: The first file that matches an interface wins, and those of netplan and cloud-init begin with 10.
-NETWORKD = "/etc/systemd/network/05-steadfast-{}"
-KEYFILE = "/etc/NetworkManager/system-connections/steadfast-{}.nmconnection"
-INTERFACES = "/etc/network/interfaces"
-PATTERNS = {
-    "networkd": [NETWORKD.format("*")],
-    "NetworkManager": [KEYFILE.format("*")],
-    "ifupdown": [INTERFACES, f"{INTERFACES}.d/*"],
-}
 #: how often a bond looks at the carrier of its ports; packets of that moment are lost. It only reads a flag.
 MIIMON_MS = 10
 

@@ -12,26 +12,29 @@ from ...catalogue.finding import Finding
 from ...host.packet_filter import is_in_ranges
 from ...pipeline.errors import ValidationError, shorten_reasons
 from ..blocks import append_block, remove_block
-from ..change import DAEMON_RELOAD, MAY_FAIL, Change, check_running, get_before, list_packages
+from ..change import Change, check_running, get_before, list_packages
 from ..firewall_types import FirewallWanted, Guard
 from ..gates import REMOVES_NAMES, REMOVES_OPENINGS
 from ..host_firewall import MANAGERS
+from ..layout import (
+    AUTHORIZED,
+    DAEMON_RELOAD,
+    FIREWALL_COMMAND,
+    FIREWALL_DROP_IN,
+    FIREWALL_FILES,
+    FIREWALL_TOOL,
+    FIREWALL_UNIT,
+    FIREWALL_UNIT_PATH,
+    HOST_KEY,
+    HOSTNAME,
+    HOSTS,
+    KEY,
+    KNOWN_HOSTS,
+    MAY_FAIL,
+    OPENINGS,
+)
 from ..types import HostnameWanted, HostsWanted, Params, SshWanted, State
 from . import hosts, openings, trust
-
-HOSTNAME = "/etc/hostname"
-HOSTS = "/etc/hosts"
-KEY = "/root/.ssh/id_ed25519.pub"
-HOST_KEY = "/etc/ssh/ssh_host_ed25519_key.pub"
-AUTHORIZED = "/root/.ssh/authorized_keys"
-KNOWN_HOSTS = "/etc/ssh/ssh_known_hosts"
-FIREWALL_TOOL = "/usr/local/lib/steadfast/firewall"
-OPENINGS = "/etc/steadfast/openings.json"
-FIREWALL_COMMAND = ("/usr/bin/python3", FIREWALL_TOOL)
-FIREWALL_UNIT = "steadfast-firewall.service"
-FIREWALL_UNIT_PATH = f"/etc/systemd/system/{FIREWALL_UNIT}"
-FIREWALL_DROP_IN = "/etc/systemd/system/nftables.service.d/steadfast-firewall.conf"
-FIREWALL_FILES = (FIREWALL_UNIT_PATH, FIREWALL_DROP_IN, OPENINGS, FIREWALL_TOOL)
 
 
 def plan_hostname(wanted: HostnameWanted, state: State) -> Change:

@@ -6,56 +6,29 @@ from __future__ import annotations
 
 import ipaddress
 import itertools
-import re
 from collections.abc import Mapping, Sequence
 
 from ...catalogue.finding import Finding
 from ...pipeline.errors import ValidationError, suggest
-from ..change import (
-    MAY_FAIL,
-    Change,
-    Observation,
-    check_running,
-    get_before,
-    get_recorded,
-)
+from .. import layout
+from ..change import Change, Observation, check_running, get_before, get_recorded
 from ..gates import NETWORKS_OVERLAP, PAUSES_NETWORK, REMOVES_NETWORK
-from ..types import (
-    Command,
-    Guard,
-    Link,
-    Network,
-    NetworkWanted,
-    Params,
-    State,
-)
+from ..layout import MAY_FAIL
+from ..rollback import find_differences
+from ..state_types import Command, Guard, Link, Network
+from ..types import NetworkWanted, Params, State
 from . import managers
 from .managers import list_devices
 
-#: daemons that take a VIP when they stop hearing each other
-CONFIG_FILES = {
-    "heartbeat.service": "/etc/ha.d/ha.cf",
-    "corosync.service": "/etc/corosync/corosync.conf",
-    "keepalived.service": "/etc/keepalived/keepalived.conf",
-}
 _CLUSTER_NETWORK_VARIABLES = {
     "heartbeat.service": "heartbeat_cluster_network_enabled",
     "corosync.service": "pacemaker_cluster_network_enabled",
 }
 
 
-def find_named_links(text: str, links: Mapping[str, Link]) -> list[str]:
-    """Return the interfaces that a configuration names, itself or by an address. If it names none, it may use any."""
-    words = set(re.split(r"[\s,]+", re.sub(r"#.*", "", text)))
-    words_by_link = {
-        name: {name, *(address.partition("/")[0] for address in link["addresses"])} for name, link in links.items()
-    }
-    return [name for name in links if words_by_link[name] & words] or list(links)
-
-
 def choose_manager(requested: str, state: State) -> str:
     """Return the network manager. Of several that run, take the one with the default route. Raises ValidationError."""
-    running = [name for name, unit in managers.UNITS.items() if unit in state["active"]]
+    running = [name for name, unit in layout.UNITS.items() if unit in state["active"]]
     earlier = get_recorded(state).get("network", {}).get("manager", "")
     if earlier and requested not in ("auto", earlier):
         raise ValidationError(
@@ -65,7 +38,7 @@ def choose_manager(requested: str, state: State) -> str:
         return earlier or requested
     if not running:
         raise ValidationError(
-            f"node_network_manager: none of {', '.join(managers.UNITS.values())} runs. Start the one you use"
+            f"node_network_manager: none of {', '.join(layout.UNITS.values())} runs. Start the one you use"
         )
     for device, link in state["links"].items():
         if link["gateways"] and "ifupdown" in running and managers.has_stanza(device, state["files"]):
@@ -73,20 +46,6 @@ def choose_manager(requested: str, state: State) -> str:
         if link["gateways"] and "networkd" in running and not link["profile"]:
             return "networkd"
     return running[0]
-
-
-def find_differences(network: Network, links: Mapping[str, Link]) -> list[str]:
-    """Return how the kernel's interfaces differ from a network."""
-    name = network["name"]
-    if name not in links:
-        return [f"there is no {name}"]
-    differences = [
-        f"{name} lacks {address}" for address in network["addresses"] if address not in links[name]["addresses"]
-    ]
-    differences += [f"{name} has the MTU {links[name]['mtu']}"] if network["mtu"] not in (0, links[name]["mtu"]) else []
-    return differences + [
-        f"{port} is not in {name}" for port in network["ports"] if port not in links or links[port]["master"] != name
-    ]
 
 
 def plan_networks(wanted: NetworkWanted, state: State) -> Change:
@@ -238,7 +197,7 @@ def _check_interface_unused(name: str, params: Params, state: State) -> list[str
     if params["replace_network_config"] or not (link["addresses"] or managers.has_stanza(name, state["files"])):
         return []
     return [
-        f"{name} is configured already ({', '.join(link['addresses']) or managers.INTERFACES}). "
+        f"{name} is configured already ({', '.join(link['addresses']) or layout.INTERFACES}). "
         "Choose a free interface, or set node_replace_network_config=true"
     ]
 
@@ -255,6 +214,6 @@ def describe_status(wanted: NetworkWanted, state: State) -> Observation:
     links = state["links"]
     unplugged = [name for name in list_devices(wanted["networks"]) if name in links and not links[name]["has_carrier"]]
     problems = [describe_missing_carrier(name, links[name]) for name in unplugged]
-    unit = managers.UNITS[wanted["manager"]]
+    unit = layout.UNITS[wanted["manager"]]
     problems += [f"{reason}. Run 'systemctl enable --now {unit}'" for reason in check_running(state, unit)]
     return Observation(list(map(_describe_network, wanted["networks"])), problems)

@@ -10,53 +10,19 @@ Source: semanage(8). ``-a`` refuses what has an entry of its own, ``-m`` what ha
 
 from __future__ import annotations
 
-import hashlib
-import re
 from collections.abc import Mapping
 
 from ...pipeline.errors import ValidationError
-from ..change import (
-    MAY_FAIL,
-    Change,
-    get_before,
-    list_packages,
-)
-from ..types import (
-    Command,
-    State,
-)
+from ..change import Change, get_before, list_packages
+from ..layout import MAY_FAIL, SUBTREE_PATTERN
+from ..state import name_module, resolve_alias
+from ..state_types import Command
+from ..types import State
 
-_SUBTREE_PATTERN = "(/.*)?"
 #: semodule takes the name of a module from the name of its file.
 _INSTALL_MODULE = (
     'cd "$(mktemp -d)" && trap \'rm -df ./*.cil "$PWD"\' EXIT && echo "$2" >"$1.cil" && semodule -i "$1.cil"'
 )
-
-
-def parse_labels(output: str) -> dict[str, str]:
-    """Return setting -> type, from the output of ``semanage port --list`` and ``semanage fcontext --list``."""
-    labels = {}
-    for kind, protocol, numbers in re.findall(r"(?m)^(\w+) +(tcp|udp) +(.*)$", output):
-        labels.update({f"port {protocol}/{number.strip()}": kind for number in numbers.split(",")})
-    for pattern, kind in re.findall(rf"(?m)^(/\S+){re.escape(_SUBTREE_PATTERN)} +all files +\w+:\w+:(\w+)", output):
-        labels["fcontext " + pattern.replace("\\", "")] = kind
-    return labels
-
-
-def resolve_alias(setting: str, aliases: Mapping[str, str]) -> str:
-    """Return a setting as semanage takes it. It refuses a directory that the policy knows under another name."""
-    kind, name = setting.split()
-    matching = [alias for alias in aliases if kind == "fcontext" and f"{name}/".startswith(f"{alias}/")]
-    if not matching:
-        return setting
-    alias = max(matching, key=len)
-    return f"{kind} {aliases[alias]}{name.removeprefix(alias)}"
-
-
-def name_module(setting: str) -> str:
-    """Return the name of the policy module for a setting 'rule …'. Another rule gets another name."""
-    source = setting.split()[1].partition(":")[0]
-    return f"steadfast_{source}_{hashlib.sha256(setting.encode()).hexdigest()[:8]}"
 
 
 def plan_selinux(wanted: Mapping[str, str], state: State) -> Change:
@@ -119,5 +85,5 @@ def _format_import_line(setting: str, value: str, has_entry: bool) -> str:
     kind, name = setting.split()
     if kind == "boolean":
         return f"boolean -m --{value} {name}"
-    target = f"-p {name.replace('/', ' ')}" if kind == "port" else name.replace(".", "\\.") + _SUBTREE_PATTERN
+    target = f"-p {name.replace('/', ' ')}" if kind == "port" else name.replace(".", "\\.") + SUBTREE_PATTERN
     return f"{kind} {'-m' if has_entry else '-a'} -t {value} {target}" if value else f"{kind} -d {target}"

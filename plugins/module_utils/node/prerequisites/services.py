@@ -7,17 +7,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ...pipeline.errors import ValidationError
-from ..change import (
-    MAY_FAIL,
-    Change,
-    check_running,
-    get_before,
-)
+from ..change import Change, check_running, get_before
 from ..gates import ENABLES_SERVICE
-from ..types import (
-    Command,
-    State,
-)
+from ..layout import MAY_FAIL
+from ..state_types import Command
+from ..types import State
 
 #: ``started``: runs on every node. ``cluster``: does not start at boot, because the cluster starts it.
 MODES = ("started", "cluster")

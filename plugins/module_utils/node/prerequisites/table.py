@@ -8,6 +8,7 @@ import dataclasses
 from collections.abc import Callable
 from typing import Any
 
+from .. import layout
 from ..blocks import is_equivalent
 from ..change import Change, get_recorded
 from ..types import State
@@ -38,7 +39,7 @@ UNRECORDED = ("firewall", "last")
 
 def list_recorded(state: State) -> list[str]:
     """Return the prerequisites that a run has finished or begun on a node."""
-    return [*state["record"], *(["firewall"] if members.FIREWALL_TOOL in state["files"] else [])]
+    return [*state["record"], *(["firewall"] if layout.FIREWALL_TOOL in state["files"] else [])]
 
 
 def compute_change(name: str, wanted: object, state: State) -> Change:

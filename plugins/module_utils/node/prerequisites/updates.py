@@ -8,23 +8,10 @@ import itertools
 from collections.abc import Mapping, Sequence
 
 from ..blocks import format_own_file
-from ..change import (
-    DAEMON_RELOAD,
-    MAY_FAIL,
-    Change,
-    Observation,
-)
-from ..types import (
-    State,
-    UpdatesWanted,
-)
+from ..change import Change, Observation
+from ..layout import APT, DAEMON_RELOAD, DROP_IN, MAY_FAIL, TIMERS
+from ..types import State, UpdatesWanted
 
-#: family -> the timers that install updates. Sources: Debian's package apt; automatic-updates.md at
-#: github.com/canonical/ubuntu-server-documentation; dnf.spec of EL 9 at github.com/openela-main/dnf.
-#: EL 10 has dnf-automatic too, and no dnf5 (github.com/minimization/content-resolver-input).
-TIMERS = {"Debian": ["apt-daily-upgrade.timer"], "RedHat": ["dnf-automatic.timer", "dnf-automatic-install.timer"]}
-DROP_IN = "/etc/systemd/system/{}.d/steadfast.conf"
-APT = "/etc/apt/apt.conf.d/99steadfast-node"
 _DAYS = ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun")
 
 

@@ -11,7 +11,7 @@ from ....catalogue.facts import NODE_PARTS
 from ....catalogue.peers import limit_keys
 from ....catalogue.reader import Reader
 from ....host.inspection import Node as Host
-from ....host.inspection import resolve_name
+from ....host.network import resolve_name
 from ....host.process_table import describe_stopped_unit
 from ..config.addresses import format_transport, is_loopback_name, list_seeds
 from ..config.files import select_judged

@@ -15,7 +15,8 @@ from typing import Optional
 from ....host import systemd
 from ....host.accounts import ROOT, Account, acting_as
 from ....host.files import read_text
-from ....host.inspection import Node, resolve_name
+from ....host.inspection import Node
+from ....host.network import resolve_name
 from ....host.process import read_environment
 from ....host.process_table import Process, read_program
 from ....trust.commands import describe_unsafe_command

@@ -17,8 +17,9 @@ from ....catalogue.peers import limit_keys
 from ....host.accounts import acting_as
 from ....host.files import hash_file
 from ....host.includes import describe_unsafe_config
-from ....host.inspection import Node, resolve_name
+from ....host.inspection import Node
 from ....host.listeners import is_listening_at
+from ....host.network import resolve_name
 from ....host.process import read_environment
 from ....host.process_table import read_program
 from ....host.start_programs import read_start_programs

@@ -10,7 +10,8 @@ import time
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ....host.inspection import Node, resolve_name
+from ....host.inspection import Node
+from ....host.network import resolve_name
 from ..config.mod_jk.pages import describe_page, list_used_workers
 from ..config.mod_jk.types import BalancerState, Duties, Page
 from ..config.mod_jk.workers_parser import WorkersFile
