@@ -21,6 +21,7 @@ import jinja2
 import jinja2.meta
 import yaml
 from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.planning.baseline import HEALTHY
 
 ROLES = Path(__file__).resolve().parents[2] / "roles"
 _JINJA = jinja2.Environment(undefined=jinja2.StrictUndefined)
@@ -53,7 +54,7 @@ def _parse_task(task: dict[str, Any]) -> _Task:
         name=task["name"],
         conditions=[conditions] if isinstance(conditions, str) else conditions,
         references=set(_REFERENCE.findall(str(own_keys))),
-        file=included["file"] if isinstance(included, dict) else included,
+        file=(included["file"] if isinstance(included, dict) else included).removeprefix("{{ role_path }}/tasks/"),
         turn_file=task.get("vars", {}).get("cluster_turn_file", ""),
         block=[_parse_task(inner) for inner in (*task.get("block", ()), *task.get("always", ()))],
     )
@@ -92,7 +93,14 @@ class _Walk:
     def __init__(self, role: str, plan: Plan, **variables: Any) -> None:
         self._role = role
         self._plan = plan
-        result = {"details": plan.details, "turns": plan.turns, "retests_after_packages": bool(plan.package_steps)}
+        result = {
+            "details": plan.details,
+            "turns": plan.turns,
+            "hosts": [ANY],
+            "baseline": HEALTHY,
+            "node": {"installs": False},
+            "retests_after_packages": bool(plan.package_steps),
+        }
         # Outside a turn, a task counts if any host runs it.
         self._variables = {"__cluster_plan": result, "inventory_hostname": ANY, **variables}
         #: what runs in each turn

@@ -3,10 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Wait until the cluster can do without the node
-  ansible.builtin.import_tasks: drain.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/drain.yml"
 
 - name: Stop the node, write its files, and start it
-  ansible.builtin.import_tasks: apply.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/apply.yml"
 
 - name: Wait until the shards have their copies again
-  ansible.builtin.import_tasks: wait_recovered.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/wait_recovered.yml"

@@ -11,7 +11,7 @@
   ansible.builtin.import_tasks: ../../cluster/tasks/verify.yml
 
 - name: Write a document through each node
-  ansible.builtin.import_tasks: test_write.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/test_write.yml"
 
 - name: Report the result
   ansible.builtin.import_tasks: ../../cluster/tasks/result.yml

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Wait until the cluster can do without the node
-  ansible.builtin.import_tasks: drain.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/drain.yml"
 
 - name: Restart the node
   ansible.builtin.systemd_service:
@@ -40,4 +40,4 @@
         msg: "{{ __elasticsearch_restarted.problems | join('; ') }}"
 
 - name: Wait until the shards have their copies again
-  ansible.builtin.import_tasks: wait_recovered.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/wait_recovered.yml"

@@ -6,7 +6,7 @@
   ansible.builtin.import_tasks: ../../cluster/tasks/check_lock.yml
 
 - name: Write the daemon and its files
-  ansible.builtin.import_tasks: write.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 
 - name: Let heartbeat load them
   ansible.builtin.import_tasks: ../../cluster/tasks/load.yml

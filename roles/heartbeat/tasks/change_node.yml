@@ -3,11 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Hand the groups over, if a running daemon has to restart
-  ansible.builtin.import_tasks: hand_over.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/hand_over.yml"
   when: cluster_turn.hands_over | default(false)
 
 - name: Write the daemon and its files
-  ansible.builtin.import_tasks: write.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 
 - name: Let heartbeat load them
   ansible.builtin.import_tasks: ../../cluster/tasks/load.yml

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Hand the groups over
-  ansible.builtin.import_tasks: hand_over.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/hand_over.yml"
   when: cluster_turn.is_drained
 
 - name: Begin or end the drain

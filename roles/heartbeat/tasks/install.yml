@@ -8,4 +8,4 @@
   when: __cluster_plan.retests_after_packages
 
 - name: Install the user, the support files and the tools
-  ansible.builtin.import_tasks: support_files.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/support_files.yml"

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Drain the node, and stop its daemon
-  ansible.builtin.import_tasks: migrate_drain.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/migrate_drain.yml"
 
 - name: Start Linux-HA heartbeat again
   ansible.builtin.include_tasks: migrate_back.yml
@@ -14,13 +14,13 @@
   when: __cluster_plan.details.migration == 'forward'
   block:
     - name: Install the user, the support files and the tools
-      ansible.builtin.import_tasks: support_files.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/support_files.yml"
 
     - name: Write the daemon and its files
-      ansible.builtin.import_tasks: write.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 
     - name: Let heartbeat load them
       ansible.builtin.import_tasks: ../../cluster/tasks/load.yml
 
 - name: Wait until each group has one holder
-  ansible.builtin.import_tasks: migrate_wait.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/migrate_wait.yml"

@@ -6,7 +6,7 @@
   when: cluster_turn.expected is undefined
   block:
     - name: Hand the groups over
-      ansible.builtin.import_tasks: hand_over.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/hand_over.yml"
 
     - name: Restart heartbeat
       ansible.builtin.systemd_service:

@@ -13,7 +13,7 @@
   when: __keepalived_node.action in ['start', 'restart', 'write']
   block:
     - name: Write the configuration
-      ansible.builtin.import_tasks: write.yml
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 
     - name: Let keepalived load the new configuration
       ansible.builtin.import_tasks: ../../cluster/tasks/load.yml

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Write the configuration
-  ansible.builtin.import_tasks: write.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 
 - name: Let keepalived load the new configuration
   ansible.builtin.import_tasks: ../../cluster/tasks/load.yml

@@ -17,7 +17,7 @@
   when: __cluster_files.validation.upgrades | length > 0
 
 - name: Configure and start the cluster services
-  ansible.builtin.import_tasks: services.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/services.yml"
 
 - name: Wait until the node is healthy
   ansible.builtin.import_tasks: ../../cluster/tasks/wait_healthy.yml

@@ -4,7 +4,7 @@
 
 # The run of one cluster, from top to bottom.
 - name: Read what the plan needs of qnetd
-  ansible.builtin.import_tasks: read_qnetd.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/read_qnetd.yml"
 
 - name: Lock the cluster, read the nodes, and plan the change
   ansible.builtin.import_tasks: ../../cluster/tasks/plan.yml

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Configure and start the cluster services
-  ansible.builtin.import_tasks: services.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/services.yml"
   when: inventory_hostname in __pacemaker_hosts.start
 
 - name: Wait until all nodes have joined the cluster

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Let a replica take over
-  ansible.builtin.import_tasks: fail_over.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/fail_over.yml"
   when: cluster_turn.fails_over
 
 - name: Save an RDB snapshot before the restart of {{ cluster_turn.name }}
@@ -31,5 +31,5 @@
   when: cluster_turn.is_forced
 
 - name: Make the instance a master again, if it was one
-  ansible.builtin.import_tasks: fail_back.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/fail_back.yml"
   when: cluster_turn.fails_over and __cluster_turn_result.msg is undefined
