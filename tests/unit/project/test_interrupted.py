@@ -33,7 +33,7 @@ def can_miss_reload(tasks: Any) -> bool:
 def load_task_files(project: Path) -> dict[str, Any]:
     """Return the tasks of each file, by its path below roles/."""
     return {
-        str(path.relative_to(project / "roles")): yaml.safe_load(path.read_text(encoding="utf-8"))
+        str(path.relative_to(project / "roles")): yaml.load(path.read_text(encoding="utf-8"), yaml.CSafeLoader)
         for path in sorted((project / "roles").glob("*/*/**/*.yml"))
         if path.relative_to(project / "roles").parts[1] in ("tasks", "handlers")
     }
@@ -42,7 +42,7 @@ def load_task_files(project: Path) -> dict[str, Any]:
 def test_a_unit_that_an_interrupted_run_has_written_is_read_by_the_next(project: Path) -> None:
     # Pacemaker's drop-in acts only at boot, and then systemd reads all units.
     assert {name for name, tasks in load_task_files(project).items() if can_miss_reload(tasks)} == {
-        "pacemaker/tasks/prepare.yml"
+        "pacemaker/tasks/agents.yml"
     }
 
 

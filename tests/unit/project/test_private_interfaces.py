@@ -38,8 +38,11 @@ def find_private_uses(source: str) -> list[str]:
 
 def test_the_plugins_use_no_private_interface(project: Path) -> None:
     uses = []
-    for path in sorted(project.glob("plugins/*/*.py")):
-        if path.parent.name != "modules" and path.name != "ansible_internals.py":
+    for path in sorted(project.glob("plugins/*/**/*.py")):
+        if (
+            path.relative_to(project).parts[1] not in ("modules", "module_utils")
+            and path.name != "ansible_internals.py"
+        ):
             uses += [f"{path.relative_to(project)}: {use}" for use in find_private_uses(path.read_text())]
     assert uses == []
 

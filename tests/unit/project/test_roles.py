@@ -95,11 +95,9 @@ def find_unprefixed_variables(role: Path) -> list[str]:
         for path in sorted((role / directory).rglob("*.yml")):
             content = load_yaml(path)
             names = list(content or {}) if directory in ("defaults", "vars") else list(list_assigned_names(content))
-            # The role cluster runs as a part of the system's role, and may reset a result of that role.
-            names = [name.replace("__{{ cluster_system }}_", "__cluster_") for name in names]
             if directory == "tasks":
-                # The arguments of the task files that the role cluster shares.
-                names = [name for name in names if not name.startswith(("cluster_", "__cluster_stop_reason"))]
+                # The arguments of the task files that the role cluster shares, and the results of the steps.
+                names = [name for name in names if not name.startswith(("cluster_", "__cluster_"))]
             errors += [f"{path.relative_to(role)}: {name}" for name in names if lacks_role_prefix(role.name, name)]
     return errors
 
@@ -303,30 +301,15 @@ def test_a_play_without_the_role_whose_defaults_it_uses_is_found(project: Path) 
     assert find_foreign_defaults(project, {"roles": [node, "steadfast.ha.pacemaker"]}) == set()
 
 
-def test_steps_of_a_plan_include_files_by_their_whole_path(project: Path) -> None:
-    """They run in the role cluster. Ansible looks for a bare name there, and then beside the operator's playbook."""
-    mains = [path for path in project.glob("roles/*/tasks/main.yml") if "cluster_entry:" in path.read_text("utf-8")]
-    assert mains
-    errors = [
-        f"{path.relative_to(project)}: {task['name']}"
-        for main in mains
-        for path in sorted(main.parent.glob("*.yml"))
-        for task in walk_tasks(load_yaml(path))
-        if path != main and "include_tasks" in list_task_keys(task)
-        if not re.search(
-            r"{{ (__cluster_|role_path|__node_needs.dry_run_file)", str(task["ansible.builtin.include_tasks"])
-        )
-    ]
-    assert errors == []
-
-
 def test_no_task_file_of_the_user_can_replace_one_of_ours() -> None:
     """In a file that was itself found by a relative path, Ansible first looks for an import beside the playbook."""
     relative = r": ([\w/]+\.yml)"
     errors = []
     for role in role_docs.list_roles():
         texts = {path: path.read_text(encoding="utf-8") for path in role.glob("tasks/**/*.yml")}
-        for name in set(re.findall(f"(?:import|include)_tasks{relative}", "".join(texts.values()))):
+        names = re.findall(f"(?:import_tasks|include_tasks|cluster_\\w*file){relative}", "".join(texts.values()))
+        # The role cluster includes these two of each system.
+        for name in {*names, "check_cluster.yml", "operate.yml"}:
             inner = re.findall(f"import_tasks{relative}", texts.get(role / "tasks" / name, ""))
             errors += [f"{role.name}/tasks/{name}: import {{{{ role_path }}}}/tasks/{file}" for file in inner]
     assert errors == []

@@ -8,10 +8,12 @@ import re
 from pathlib import Path
 
 import pytest
+from import_graph import build_graph
 from pipeline_run import ROOT
 
 SYSTEMS = sorted(path.parent.name for path in ROOT.glob("plugins/module_utils/systems/*/system.py"))
-CLUSTERS = [name for name in SYSTEMS if name != "node"]
+#: imported inside a function, and only if ``ha_accept`` has a name that the system does not know
+ALL_NAMES = Path("plugin_utils/variables/catalogue.py")
 
 
 def read_tasks(system: str, name: str) -> str:
@@ -24,14 +26,34 @@ def test_the_table_has_every_system() -> None:
     assert {name: system.name for name, system in systems.SYSTEMS.items()} == {name: name for name in SYSTEMS}
 
 
-@pytest.mark.parametrize("system", CLUSTERS)
+@pytest.mark.parametrize("system", SYSTEMS)
 def test_the_main_task_files_are_alike(system: str) -> None:
     assert read_tasks(system, "main.yml") == read_tasks("heartbeat", "main.yml")
-    # A role may read something else first.
-    first_step = "- name: Check the variables of "
-    assert (
-        read_tasks(system, "plan.yml").split(first_step)[1] == read_tasks("heartbeat", "plan.yml").split(first_step)[1]
+    # A role may read something else first, and names its tasks in its own words.
+    own, heartbeat = (
+        re.sub(r"(?m)^ *(- name:|#).*\n", "", read_tasks(name, "cluster.yml")).partition("tasks/plan.yml")[2]
+        for name in (system, "heartbeat")
     )
+    assert "change.yml" in own
+    assert own == heartbeat
+
+
+@pytest.mark.parametrize("system", SYSTEMS)
+def test_a_run_loads_only_its_own_system(system: str) -> None:
+    actions = [f"{system}_member.py", "node_step.py", *(path.name for path in ROOT.glob("plugins/action/cluster_*.py"))]
+    graph = build_graph(ROOT / "plugins")
+    importers = {Path("action", name): Path() for name in actions}
+    loaded = list(importers)
+    for path in loaded:
+        for target in graph[path].difference(importers, [ALL_NAMES]):
+            importers[target] = path
+            loaded.append(target)
+    others = "|".join(name for name in SYSTEMS if name != system)
+    foreign = re.compile(rf"module_utils/(checkup|systems/({others}))/")
+    imports = {str(path): str(importer) for path, importer in importers.items() if foreign.match(str(path))}
+    assert {path: importer for path, importer in imports.items() if importer not in imports} == {}
+    for path in (path for path in loaded if ALL_NAMES in graph[path]):
+        assert not re.search(r"(?m)^from (\.|\S*variables\.)catalogue ", (ROOT / "plugins" / path).read_text("utf-8"))
 
 
 @pytest.mark.parametrize("system", SYSTEMS)

@@ -1,34 +1,90 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The README of each role shows all its task files in their order, and when each runs."""
+"""A reader can follow a run through the task files: each is named where it is included."""
 
 from __future__ import annotations
 
+import re
+from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
+from typing import Any
 
 import pytest
-import role_docs
-import task_docs
+import yaml
 
-each_role = pytest.mark.parametrize("role", role_docs.list_roles(), ids=lambda role: role.name)
-
-
-@each_role
-def test_the_order_has_each_task_file_and_no_other(role: Path) -> None:
-    rows = [row for table in task_docs.read_order(role).values() for row in table]
-    listed = {role.parent / row.role / "tasks" / row.file for row in rows}
-    assert set(role.glob("tasks/*.yml")) - listed == set(), "add these to tasks/order.txt"
-    assert [path for path in listed if not path.exists()] == [], "remove these from tasks/order.txt"
+ROOT = Path(__file__).resolve().parents[3]
+SYSTEMS = [path.parent.name for path in ROOT.glob("plugins/module_utils/systems/*/system.py")]
+#: A shared task file includes the file that one of these names.
+VARIABLES = ("cluster_file", "cluster_turn_file", "cluster_together_file")
 
 
-@each_role
-def test_the_readme_is_up_to_date(role: Path) -> None:
-    assert (role / "README.md").read_text(encoding="utf-8") == task_docs.render_readme(role), "run make docs"
+@cache
+def load_yaml(path: Path) -> Any:
+    return yaml.load(path.read_text(encoding="utf-8"), yaml.CBaseLoader)
 
 
-@pytest.mark.parametrize("text", ["main: Always.", "[A run]\nmain"])
-def test_a_file_without_a_place_or_a_condition_is_refused(tmp_path: Path, text: str) -> None:
-    (tmp_path / "tasks").mkdir()
-    (tmp_path / "tasks" / "order.txt").write_text(text)
-    with pytest.raises(ValueError, match="FILE: WHEN"):
-        task_docs.read_order(tmp_path)
+def walk(data: Any) -> Iterator[tuple[str, Any]]:
+    """Yield each key, without its collection, and its value."""
+    for key, value in data.items() if isinstance(data, dict) else ():
+        yield key.removeprefix("ansible.builtin."), value
+        yield from walk(value)
+    for entry in data if isinstance(data, list) else ():
+        yield from walk(entry)
+
+
+def list_choices(target: str) -> list[str]:
+    """Return the files that an include can name. Raises ValueError if a variable hides one."""
+    prefix, _braces, expression = target.removeprefix("{{ role_path }}/tasks/").partition("{{")
+    if not expression:
+        return [prefix]
+    choices = [
+        part.split(" if ")[0].strip() for part in " ".join(expression.removesuffix("}}").split()).split(" else ")
+    ]
+    if hidden := [choice for choice in choices if choice not in VARIABLES and not re.fullmatch("'[^']+'", choice)]:
+        raise ValueError(f"{hidden[0]} is not the name of a file")
+    return [prefix + choice.strip("'") for choice in choices if choice not in VARIABLES]
+
+
+def list_included(path: Path) -> Iterator[Path]:
+    """Yield the task files of roles that a playbook or a task file names."""
+    for key, value in walk(load_yaml(path)):
+        if key in ("include_role", "import_role") and "tasks_from" in value:
+            role = value["name"].removeprefix("steadfast.ha.")
+            for name in SYSTEMS if "{{" in role else [role]:
+                yield ROOT / "roles" / name / "tasks" / f"{value['tasks_from']}.yml"
+        elif key in ("include_tasks", "import_tasks", *VARIABLES) and path.is_relative_to(ROOT / "roles"):
+            target = value["file"] if isinstance(value, dict) else value
+            # The role maintain runs the user's own file.
+            if "__maintain_settings.tasks_file" in target:
+                continue
+            # The shared files run as a part of a system's role.
+            roles = SYSTEMS if path.parts[-3] == "cluster" else [path.parts[-3]]
+            yield from (
+                (ROOT / "roles" / role / "tasks" / name).resolve() for role in roles for name in list_choices(target)
+            )
+
+
+def find_included() -> dict[Path, Path]:
+    """Return each included file -> one that includes it."""
+    paths = [*ROOT.glob("roles/*/tasks/*.yml"), *ROOT.glob("playbooks/**/*.yml")]
+    return {included: path for path in paths for included in list_included(path)}
+
+
+def test_each_include_names_a_file_that_exists() -> None:
+    assert {included: path for included, path in find_included().items() if not included.is_file()} == {}
+
+
+def test_each_task_file_is_included_or_an_entry_point() -> None:
+    entry_points = {
+        path.parents[1] / "tasks" / f"{name}.yml"
+        for path in ROOT.glob("roles/*/meta/argument_specs.yml")
+        for name in load_yaml(path)["argument_specs"]
+    }
+    assert set(ROOT.glob("roles/*/tasks/*.yml")) - entry_points - set(find_included()) == set()
+
+
+def test_a_condition_may_choose_a_file_but_no_variable_may_name_one() -> None:
+    assert list_choices("x/{{ 'a.yml' if y == 'z' else 'b.yml' }}") == ["x/a.yml", "x/b.yml"]
+    with pytest.raises(ValueError, match="item"):
+        list_choices("{{ item }}")
