@@ -12,6 +12,7 @@ import json
 import shutil
 import sys
 
+import node_platforms
 import stand_in_hosts
 from compare_runs import BIN, ROOT, run_command
 
@@ -22,7 +23,8 @@ ROLES = {
     "elasticsearch": (stand_in_hosts.build_elasticsearch, "To carry out this plan"),
 }
 _FACTS = {"os_family": "Debian", "distribution": "Debian", "distribution_major_version": "12", "interfaces": []}
-_COMMON_RESULTS = {"setup": {"ansible_facts": _FACTS}, "cluster_record": {"errors": []}}
+_NODE = {**node_platforms.build_state("Debian 12"), "files": {}, "is_container": True, "is_nft_refused": True}
+_COMMON_RESULTS = {"setup": {"ansible_facts": _FACTS}, "cluster_record": {"errors": []}, "node_info": _NODE}
 #: Linear growth: a host costs no more in a large run than in a smaller one. The fifth is for noise.
 LIMIT = 1.2
 #: In a process of its own, because the peak of memory is that of all earlier children.
@@ -42,6 +44,8 @@ def measure_role(role: str, count: int) -> tuple[float, float]:
     (build_hosts, expected) = ROLES[role]
     for host, (variables, results) in zip(hosts, build_hosts(hosts)):
         inventory[host] = {f"{role}_{name}": value for name, value in variables.items()}
+        # The answers are fixed, so a setting would never be in force.
+        inventory[host]["node_ignored_systems"] = [role]
         (directory / f"{host}.json").write_text(json.dumps({**results, **_COMMON_RESULTS}))
     play = {"hosts": "all", "gather_facts": False, "connection": "local", "roles": [f"steadfast.ha.{role}"]}
     (directory / "play.json").write_text(json.dumps([{**play, "vars": {"checkup_fail_on": "never"}}]))
