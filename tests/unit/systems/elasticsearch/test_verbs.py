@@ -100,3 +100,19 @@ def test_check_mode_says_that_it_has_not_checked_the_room(verb: str, is_check_mo
     )
     result = ELASTICSEARCH.verbs[verb].plan(cluster) if verb else ELASTICSEARCH.plan_change(cluster)
     assert any("whether the shards fit" in warning for warning in result.warnings) == is_check_mode
+
+
+@pytest.mark.parametrize(
+    ("verb", "task"),
+    [("drain", "set_node_state"), ("undrain", "set_node_state"), ("backup", "snapshot"), ("restore_drill", "snapshot")],
+)
+def test_each_verb_runs_its_own_tasks(verb: str, task: str) -> None:
+    snapshot = {"snapshot": "s", "state": "SUCCESS", "data_streams": [], "indices": ["logs"]}
+    cluster = FakeCluster().update_states(snapshots={"disk": [snapshot]})
+    assert list_tasks("elasticsearch", plan(cluster, verb, node="es2"), verb) == [task]
+
+
+def test_a_new_password_is_set_without_a_new_certificate() -> None:
+    cluster = FakeCluster(**SECURED).update_states(has_former_password=True)
+    cluster.update_states(settings=cluster.start_run().render().configs["es1"]["settings"])
+    assert list_tasks("elasticsearch", plan(cluster, "rotate", secrets=["password"]), "rotate") == ["rotate_password"]

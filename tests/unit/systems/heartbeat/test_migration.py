@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 import yaml
 from jinja2.nativetypes import NativeEnvironment
+from module_utils.catalogue import wrapping
 from module_utils.daemon.config.fingerprint import hash_configuration
 from module_utils.daemon.config.load import load_directory
 from module_utils.daemon.config.model import Configuration
@@ -130,7 +131,9 @@ def test_crm_on_is_not_reported_as_kept(pair: Pair, line: str, result: str) -> N
     assert f"{line} {result}" in " ".join(pair.plan().report.split())
 
 
-def test_each_line_is_reported_without_secrets(pair: Pair) -> None:
+def test_each_line_is_reported_without_secrets(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:
+    # Each row on one line, however long the path of the test's directory is.
+    monkeypatch.setattr(wrapping, "WIDTH", 1000)
     more = "use_logd on\nping 192.0.2.1\nrespawn hacluster /x/ipfail\nstonith_host * apc thesecret\nenv A=thesecret\n"
     pair.write("ha.cf", HA_CF + more)
     for node in pair.views:

@@ -5,8 +5,6 @@
 from __future__ import annotations
 
 import json
-import re
-from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +17,7 @@ from pacemaker_variables import NOTHING_PENDING
 from play_sandbox import FAILS, ROOT, UNREACHABLE, PlaySandbox
 
 VARIABLE_FILES = [str(ROOT / "roles/pacemaker" / name / "main.yml") for name in ("defaults", "vars")]
+RUN = {"include_role": {"name": "pacemaker", "tasks_from": "cluster"}}
 #: the calls of a restart of all nodes, in their order
 CALLS = (
     "__pacemaker_maintenance",
@@ -26,25 +25,26 @@ CALLS = (
     f"pacemaker_step {DEFAULT_LAYOUT} stop",
     "pacemaker_step KEY",
     "systemd_service True False pacemaker.service started",
-    "__cluster_state",
+    "__pacemaker_joined",
     "pacemaker_node end_run_maintenance",
 )
 
 
-def make_results(cluster: Simulator, tasks: Sequence[str]) -> dict[str, Any]:
+def make_results(cluster: Simulator, *, pushes_cib: bool = False) -> dict[str, Any]:
     """Return the results that plan.yml registers. All hosts get the config of the first."""
     plan_input = cluster.check()
+    parts = dict.fromkeys(("installs", "prepares", "closes_firewall", "checks"), False)
     return {
-        "__pacemaker_params": {"params": plan_input.params["db1"]},
-        "__pacemaker_values": {
+        "__cluster_host": {"params": plan_input.params["db1"]},
+        "__cluster_values": {
             "by_host": {host: {**values, "authkey": "KEY"} for host, values in plan_input.values.items()}
         },
-        "__pacemaker_render": {"config": plan_input.configs["db1"]},
-        "__pacemaker_validation": {"validation": NOTHING_PENDING},
-        "__pacemaker_plan": {
-            "details": cluster.plan().details,
-            "tasks": tasks,
-            "logs": "the journal",
+        "__cluster_files": {"config": plan_input.configs["db1"], "validation": NOTHING_PENDING},
+        "__cluster_plan": {
+            **parts,
+            "changes": True,
+            "details": {**cluster.plan().details, "pushes_cib": pushes_cib},
+            "turns": [],
             "baseline": HEALTHY,
         },
     }
@@ -54,7 +54,11 @@ def make_sandbox(directory: Path) -> PlaySandbox:
     sandbox = PlaySandbox(directory)
     for role in ("cluster", "pacemaker"):
         for file in ROOT.glob(f"roles/{role}/[tv]a*/*.yml"):
-            sandbox.write(re.sub(r"steadfast\.ha\.(cluster)\b", r"\1", file.read_text()), str(file.relative_to(ROOT)))
+            text = file.read_text().replace("steadfast.ha.cluster_wait", "steadfast.ha.cluster_state")
+            sandbox.write(text, str(file.relative_to(ROOT)))
+    # The tests bring the plan.
+    for name in ("plan", "end"):
+        sandbox.write("[]", f"roles/cluster/tasks/{name}.yml")
     return sandbox
 
 
@@ -63,7 +67,7 @@ def make_sandbox(directory: Path) -> PlaySandbox:
     [
         (0, {"db1": FAILS}),
         (2, {"db2": UNREACHABLE}),
-        (5, {"db1": {"problems": []}, "db2": {"problems": ["alone"]}}),
+        (5, {"db2": {"msg": "alone"}}),
         (6, {}),
     ],
 )
@@ -77,16 +81,14 @@ def test_a_restart_of_all_nodes_stops_when_one_node_fails(
         "hosts": "pacemaker",
         "gather_facts": False,
         "vars_files": VARIABLE_FILES,
-        "tasks": [{"include_role": {"name": "cluster"}}],
+        "tasks": [RUN],
     }
     sandbox.write(yaml.safe_dump([play]), "play.yml")
-    plan = cluster.plan()
     code, output, calls = sandbox.play(
         "play.yml",
-        {CALLS[0]: {"*": {"placement": {}}}, CALLS[5]: {"*": {"problems": []}}, CALLS[last_call]: answer},
+        {CALLS[0]: {"*": {"placement": {}}}, CALLS[last_call]: answer},
         "db1 db2",
-        cluster_system="pacemaker",
-        **make_results(cluster, plan.tasks[: plan.tasks.index("cib")]),
+        **make_results(cluster),
     )
     positions = [index for line in calls for index, call in enumerate(CALLS) if f": {call}" in line]
     assert positions == sorted(positions)
@@ -96,15 +98,14 @@ def test_a_restart_of_all_nodes_stops_when_one_node_fails(
 def test_a_rescue_keeps_all_hosts_when_a_resource_does_not_start(tmp_path: Path) -> None:
     sandbox = make_sandbox(tmp_path)
     play = {"hosts": "all", "gather_facts": False, "vars_files": VARIABLE_FILES}
-    rescue_block = {"block": [{"include_role": {"name": "cluster"}}], "rescue": [{"debug": {}}]}
+    rescue_block = {"block": [RUN], "rescue": [{"debug": {}}]}
     next_task = {"debug": {"msg": "{{ ansible_play_hosts | join('+') }}"}}
     sandbox.write(json.dumps([{**play, "tasks": [task]} for task in (rescue_block, next_task)]), "play.yml")
     _code, output, _calls = sandbox.play(
         "play.yml",
         {"__pacemaker_cib": {"*": {"not_started": ["web does not run"]}}},
         "db1 db2",
-        cluster_system="pacemaker",
-        **make_results(Simulator(2), ["cib"]),
+        **make_results(Simulator(2), pushes_cib=True),
     )
     assert "web does not run" in output
     assert "db1+db2" in output
@@ -120,7 +121,7 @@ def test_a_removed_quorum_device_leaves_no_failed_unit(tmp_path: Path) -> None:
         "tasks": [{"import_tasks": "services.yml"}],
     }
     sandbox.write(yaml.safe_dump([play]), "play.yml")
-    results = {**make_results(Simulator(1), []), "__pacemaker_change": {"removes_qdevice": True, "services": []}}
+    results = {**make_results(Simulator(1)), "__pacemaker_change": {"removes_qdevice": True, "services": []}}
     _code, output, calls = sandbox.play("play.yml", {}, "db1", **results)
     assert "reset-failed corosync-qdevice" in calls[-1], output
 
@@ -146,8 +147,8 @@ def test_a_pcsd_that_was_stopped_by_hand_is_not_started(tmp_path: Path) -> None:
     sandbox.write((ROOT / "roles/pacemaker/tasks/pcs.yml").read_text(), "pcs.yml")
     play = {"hosts": "all", "gather_facts": False, "vars_files": VARIABLE_FILES, "tasks": [{"import_tasks": "pcs.yml"}]}
     sandbox.write(yaml.safe_dump([play]), "play.yml")
-    results = make_results(Simulator(2), [])
-    results["__pacemaker_values"]["by_host"]["db2"]["is_pcsd_stopped"] = True
+    results = make_results(Simulator(2))
+    results["__cluster_values"]["by_host"]["db2"]["is_pcsd_stopped"] = True
     _code, output, calls = sandbox.play("play.yml", {}, "db1 db2", **results)
     assert [call.partition(":")[0] for call in calls if "pcsd.service" in call] == ["db1"], output
 

@@ -19,6 +19,7 @@ from module_utils.systems.pacemaker.verbs.plans import plan_rotate
 from module_utils.systems.pacemaker.verbs.predictions import predict_verb
 from pacemaker_simulator import Simulator
 from pacemaker_variables import NOTHING_PENDING
+from role_tasks import list_turn_tasks
 
 RECORDED = Path(__file__).parent / "recorded"
 NO_OBJECTION = {"prediction": {"errors": [], "replica_errors": [], "effects": [], "has_pause": False, "resources": []}}
@@ -93,3 +94,12 @@ def test_a_rotation_changes_only_secrets_and_asks_before_it_ends_a_login() -> No
     assert "only one password" in plan(pcs_reason="why", new_password="declared").consent
     with pytest.raises(ValidationError, match="Other changes"):
         plan(cib_changes=["web is removed"])
+
+
+@pytest.mark.parametrize("verb", ["drain", "undrain", "move"])
+def test_a_verb_asks_pacemaker_on_its_node(verb: str) -> None:
+    cluster = Simulator()
+    cluster.request = Request(verb=verb, node="db1")
+    prediction = {**NO_OBJECTION["prediction"], "resources": ["web0"]}
+    plan = cluster.plan({"prediction": prediction, "nodes/db1/standby": verb == "undrain"})
+    assert list_turn_tasks("pacemaker", plan, verb) == [["Ask Pacemaker for the change, and wait until it is done"]]

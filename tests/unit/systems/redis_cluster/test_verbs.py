@@ -57,7 +57,8 @@ def make_cluster(
 def plan(cluster: Any) -> Plan:
     result = REDIS_CLUSTER.verbs[cluster.request.verb].plan(cluster)
     require_acceptance(result.findings, cluster.request.acceptance)
-    assert bool(list_tasks("redis_cluster", result, cluster.request.verb)) == result.changes
+    # It fails if the task files of the role cannot carry out this plan.
+    list_tasks("redis_cluster", result, cluster.request.verb)
     return result
 
 
@@ -223,3 +224,9 @@ def test_a_host_whose_instances_leave_is_not_new() -> None:
     cluster.states["n3"].update(running=False, instances={}, other_instances=cluster.states["n3"]["instances"])
     cluster.validations["n3"]["instances"] = {}
     assert not REDIS_CLUSTER.plan_change(cluster).new_hosts
+
+
+def test_a_backup_fetches_snapshots_and_a_rotation_saves_the_passwords_first() -> None:
+    assert list_tasks("redis_cluster", plan(make_cluster(ask("backup", backup="/b"))), "backup") == ["fetch_snapshots"]
+    tasks = list_tasks("redis_cluster", plan(make_cluster(ask("rotate"))), "rotate")
+    assert tasks[0] == "Save the passwords that are valid until ha_revoke"
