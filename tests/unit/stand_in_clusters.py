@@ -35,7 +35,7 @@ from tomcat_nodes import Nodes
 
 _RELOAD = {"action": "reload", "reasons": ["a change"]}
 #: Its clock is that of its host, and it cannot close ports.
-_NODE = {
+NODE = {
     **node_platforms.build_state("Debian 12"), "files": {}, "has_selinux": False, "is_container": True,
     "is_nft_refused": True,
 }  # fmt: skip
@@ -179,7 +179,7 @@ def build_cluster(
             "cluster_record": {"errors": []},
             "elasticsearch_node": {"is_done": True},
             "stat": {"stat": {"exists": False}},
-            "node_info": _NODE,
+            "node_info": NODE,
             "client_error": "connection refused" if is_down else "",
             "files": {
                 "/etc/corosync/authkey": "k" * 256,

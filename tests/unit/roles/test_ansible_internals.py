@@ -18,7 +18,7 @@ from play_sandbox import conftest
 ACTION = """
 import json, os, shutil
 from ansible.plugins.action import ActionBase
-from ansible_collections.steadfast.ha.plugins.plugin_utils import ansible_internals as internals
+from ansible_collections.steadfast.ha.plugins.plugin_utils.runtime import ansible_internals as internals
 
 class ActionModule(ActionBase):
     def run(self, tmp=None, task_vars=None):
@@ -32,12 +32,6 @@ class ActionModule(ActionBase):
 
     def call(self, **arguments):
         return self._execute_module("echo", arguments, task_vars=self.variables)
-
-    def try_list_entries(self):
-        return [[entry.role or entry.action, entry.variables] for entry in internals.list_entries(self)][:3]
-
-    def try_PlayEntry(self):
-        return [entry.is_included(self._templar) for entry in internals.list_entries(self) if entry.role]
 
     def try_load_yaml_file(self):
         return self._templar.template(internals.load_yaml_file(self, "sum.yml"))
@@ -114,7 +108,7 @@ module.exit_json(is_hidden=module.no_log)
 CALLBACK = """
 import json
 from ansible.plugins.callback import CallbackBase
-from ansible_collections.steadfast.ha.plugins.plugin_utils.ansible_internals import get_result_part
+from ansible_collections.steadfast.ha.plugins.plugin_utils.runtime.ansible_internals import get_result_part
 
 class CallbackModule(CallbackBase):
     CALLBACK_VERSION = 2.0
@@ -127,8 +121,6 @@ class CallbackModule(CallbackBase):
             json.dump([task.action, host.name, "on purpose" in data["msg"]], file)
 """
 EXPECTED = {
-    "list_entries": [["node", {"port": "{{ 80 }}", "size": 1}], ["include_role", {}], ["try_internal", {}]],
-    "PlayEntry": [False, True],
     "load_yaml_file": {"sum": "is 2"},
     "get_task_id": True,
     "get_play_id": True,
@@ -158,17 +150,12 @@ def run_play(directory: Path, names: list[str], *arguments: str) -> None:
         "gather_facts": False,
         "strategy": "ansible.builtin.free",
         "vars": {"reads_fact": "{{ ansible_facts.colour }}", "reads_password": "is {{ password }}"},
-        "roles": [
-            {"role": "steadfast.ha.node", "size": 1, "vars": {"port": "{{ 80 }}"}, "when": "overridden == '1'"},
-        ],
-        "tasks": [{"include_role": {"name": "empty"}}, *({"try_internal": {"name": name}} for name in names)],
-        "post_tasks": [{"include_role": {"name": "steadfast.ha.node"}, "when": "overridden == '2'", "tags": "never"}],
+        "tasks": [{"try_internal": {"name": name}} for name in names],
     }
     files = {
         "action_plugins/try_internal.py": ACTION,
         "callback_plugins/parts.py": CALLBACK,
         "library/echo.py": MODULE,
-        "roles/empty/tasks/main.yml": "[]",
         "hosts.json": json.dumps({"all": {"hosts": {"node": {"sum": "{{ 1 + 1 }}"}}}}),
         "play.json": json.dumps([play]),
         "sum.yml": "sum: is {{ 1 + 1 }}",

@@ -51,7 +51,7 @@ def test_an_error_of_all_nodes_is_printed_once(tmp_path: Path) -> None:
     (tmp_path / "play.yml").write_text(f"""
 - hosts: all
   gather_facts: false
-  vars: {{cluster_file: {tmp_path}/step.yml, cluster_hosts: [a, b], cluster_note: ""}}
+  vars: {{cluster_together_file: {tmp_path}/step.yml, cluster_hosts: [a, b], cluster_note: ""}}
   tasks:
     - include_role: {{name: steadfast.ha.cluster, tasks_from: together}}
 """)

@@ -20,6 +20,7 @@ import pytest
 from heartbeat_pair import Pair
 from keepalived_group import Group
 from play_sandbox import ROOT, conftest
+from stand_in_clusters import NODE
 
 VIP = "192.0.2.100"
 
@@ -41,7 +42,7 @@ def validate_node(run, *args, **kwargs):
 """
 CHANGING_MODULES = (
     r"(?:ansible\.builtin\.(?:apt|command|dnf|group|package|shell|systemd_service|user)"
-    r"|steadfast\.ha\.heartbeat_\w+):"
+    r"|steadfast\.ha\.heartbeat_(?!member)\w+):"
 )
 #: Prints its arguments, as a module does with -vvv.
 STAND_IN = """
@@ -127,6 +128,8 @@ class CollectionCopy:
         node_files = self.root / "plugins/modules/node_files.py"
         owners = iter((os.getuid(), os.getgid()))
         node_files.write_text(re.sub('"root"', lambda _match: f'"{next(owners)}"', node_files.read_text()))
+        node_info = self.root / "plugins/modules/node_info.py"
+        node_info.write_text(node_info.read_text().replace("os.geteuid()", "0").replace("**node)", f"**{NODE})"))
         self.set_package_errors()
         self.set_state(build_state(system))
         self.append("change/validate.py", VALIDATE)
@@ -227,14 +230,6 @@ def test_a_missing_package_is_refused_and_an_installed_one_is_not_asked_for(tmp_
     assert "fatal:" not in installed
 
 
-def test_a_system_without_the_role_node_says_what_is_missing(tmp_path: Path) -> None:
-    copy = CollectionCopy(tmp_path, "keepalived")
-    copy.set_state({**build_state("keepalived"), "running": False, "pid": 0})
-    needs = json.dumps({"__keepalived_needs": {"time": True, "sysctl": {}}})
-    output = copy.run([copy.role("main")], "--check", "--extra-vars", needs)
-    assert "settings that this play does not make: time." in " ".join(output.split())
-
-
 def test_a_password_in_a_users_template_is_not_shown(tmp_path: Path) -> None:
     copy = CollectionCopy(tmp_path, "keepalived")
     text = "$PASSWORD={}\nvrrp_instance web {{\nvirtual_router_id 51\nauthentication {{\nauth_pass $PASSWORD\n}}\n}}\n"
@@ -307,19 +302,3 @@ def test_the_checks_cannot_be_skipped(tmp_path: Path) -> None:
     output = copy.run([{"hosts": "n1", "roles": ["steadfast.ha.keepalived"]}], "--skip-tags=always")
     assert "Remove always from --skip-tags" in " ".join(output.split())
     assert not (copy.etc / "keepalived.conf").exists()
-
-
-@pytest.mark.parametrize(("is_reachable", "action"), [(True, "install"), (False, "try to install")])
-def test_the_program_is_tried_before_the_network_changes(tmp_path: Path, is_reachable: bool, action: str) -> None:
-    copy = CollectionCopy(tmp_path, "keepalived")
-    is_replan = f"__import__('os').path.exists({str(tmp_path / 'tried')!r})"
-    copy.append("change/check.py", REFUSAL.format(is_replan))
-    copy.append("change/validate.py", "shutil.which = lambda _name: None\n")
-    tasks = [{"copy": {"dest": str(tmp_path / "tried"), "content": ""}}, {"fail": {}, "when": not is_reachable}]
-    (copy.root / "roles/keepalived/tasks/packages.yml").write_text(json.dumps(tasks))
-    details = {"pending": ["network", "disks"], "new_networks": {}, "lacks_user_packages": False}
-    node_plan = {"details": details, "install_tasks": ["install"]}
-    variables = {"__node_is_checking": True, "__node_plan": node_plan, "keepalived_binary": "/nonexistent"}
-    output = " ".join(copy.run([{**copy.role("main"), "vars": variables}]).split())
-    assert f"The run has done only this: n1: {action} keepalived." in output
-    assert not (copy.etc / "steadfast-check").exists()

@@ -25,14 +25,13 @@ spec.loader.exec_module(conftest)
 def test_a_node_that_cannot_be_reached(tmp_path: Path, state: str) -> None:
     here = {
         "ansible_connection": "local",
-        "cluster_system": "heartbeat",
-        "__cluster_shared_tasks": str(TASKS.parent),
+        "__cluster_stage": {"system": "heartbeat"},
         "__cluster_plan": {
             "details": {"former_members": [{"name": "gone", "host": "gone", "state": state}]},
             "footprints": {"stays": {}},
             "hosts": ["stays"],
         },
-        "__cluster_params": {"service_name": "heartbeat"},
+        "__cluster_host": {"params": {"service_name": "heartbeat"}},
     }
     gone = {"ansible_host": "127.0.0.1", "ansible_port": 1}  # nothing listens there
     (tmp_path / "inventory.json").write_text(json.dumps({"all": {"hosts": {"stays": here, "gone": gone}}}))

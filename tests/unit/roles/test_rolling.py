@@ -21,7 +21,7 @@ TASKS = {
             "name": "Report",
             "fail": {"msg": "only once"},
             "when": "failing == inventory_hostname ~ ' quietly'",
-            "register": "__invented_turn_result",
+            "register": "__cluster_turn_result",
             "failed_when": False,
         },
     ],
@@ -34,22 +34,23 @@ def run_rolling_change(
     """Return the exit code, the output, and the messages of the task files in their order."""
     for name, tasks in TASKS.items():
         (directory / f"{name}.yml").write_text(json.dumps(tasks))
+    (directory / "turn.yml").write_text(json.dumps([{"import_tasks": f"{directory}/{name}.yml"} for name in TASKS]))
     hosts = {host: {"ansible_connection": "local"} for host in sorted(ORDER)}
     hosts["lost"] = {"ansible_host": "127.0.0.1", "ansible_port": "1"}
     (directory / "hosts.json").write_text(json.dumps({"all": {"hosts": hosts}}))
-    tasks = [{"include_role": {"name": "steadfast.ha.cluster"}}, {"debug": {"msg": "after {{ inventory_hostname }}"}}]
+    tasks = [{"include_role": {"name": "steadfast.ha.cluster", "tasks_from": "rolling"}}, {"debug": {"msg": "after {{ inventory_hostname }}"}}]
     if is_rescued:
         # As in a system that gives a node its previous files back.
         (directory / "second.yml").write_text(json.dumps([{"block": TASKS["second"], "any_errors_fatal": False}]))
         tasks = [{"block": tasks, "rescue": [{"debug": {"msg": "after the rescue of {{ inventory_hostname }}"}}]}]
     (directory / "play.json").write_text(json.dumps([{"hosts": "!lost", "gather_facts": False, "tasks": tasks}]))
     turns = [
-        {"name": host, "hosts": {host: {"word": host.upper()}}, "tasks": list(TASKS)}
+        {"name": host, "hosts": {host: {"word": host.upper()}}, "kind": ""}
         for host in (*ORDER, *again.split())
     ]
     variables = {
-        "cluster_system": "invented", "cluster_tasks": ["rolling"], "__invented_plan": {"turns": turns},
-        "__cluster_system_tasks": str(directory), "failing": failing, "losing": losing,
+        "__cluster_plan": {"turns": turns}, "cluster_turn_file": str(directory / "turn.yml"),
+        "failing": failing, "losing": losing,
     }  # fmt: skip
     arguments = ["-i", "hosts.json", "play.json", "-e", json.dumps(variables), f"--forks={forks}"]
     result = conftest.ansible_playbook(*arguments, cwd=directory)
@@ -107,7 +108,7 @@ def test_hosts_that_change_together_all_finish_and_then_all_stop_also_in_a_rescu
     rescue = [{"debug": {"msg": "rescued {{ inventory_hostname }} {{ ansible_failed_result.msg }}"}}]
     block = {"block": [together, {"debug": {"msg": "went on"}}], "rescue": rescue, "any_errors_fatal": True}
     variables = {
-        "cluster_file": str(tmp_path / "second.yml"),
+        "cluster_together_file": str(tmp_path / "second.yml"),
         "cluster_hosts": ["alpha", "beta"],
         "cluster_note": "!",
     }

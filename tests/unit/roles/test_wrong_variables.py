@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Tasks that read a variable before cluster_params has checked it do not answer in the words of Jinja or Python."""
+"""Tasks that read a variable before cluster_read has checked it do not answer in the words of Jinja or Python."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from pathlib import Path
 import pytest
 from stand_in_clusters import build_cluster, run_plays
 
-READ_BY_NODE = ("keepalived_addresses", "redis_cluster_instances", "tomcat_ports")
 
 
 @pytest.mark.parametrize(
@@ -25,8 +24,6 @@ READ_BY_NODE = ("keepalived_addresses", "redis_cluster_instances", "tomcat_ports
 )
 def test_a_wrong_shape_is_reported_once(tmp_path: Path, system: str, name: str, value: object, error: str) -> None:
     roles = [f"steadfast.ha.{system}"]
-    if f"{system}_{name}" in READ_BY_NODE:
-        roles.insert(0, "steadfast.ha.node")
     play = {"hosts": "all", "gather_facts": False, "roles": roles, "vars": {f"{system}_{name}": value}}
     code, output, _journal = run_plays(tmp_path, build_cluster(system, tmp_path), [play], "--check")
     assert code
