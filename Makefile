@@ -123,11 +123,13 @@ bench: setup ## Run the benchmarks on an idle machine, and write docs/performanc
 	@$(AS_ROOT) env PYTHONPATH=plugins:tests/integration $(PYTHON_ENV) tests/bench/side_by_side.py \
 		$(ROUNDS:%=--rounds %) $(ONLY:%=--only %)
 
-compare-runs: $(BUILD) ## Processor time of a run with nothing to do, against a revision (root): make compare-runs REVISION=main [SYSTEM=heartbeat]
-	@$(AS_ROOT) $(PYTHON_ENV) $(TOOLS)/compare_runs.py $(or $(REVISION),HEAD) $(SYSTEM)
+# Version 2.0.0. The goals are shares of its time.
+GOALS_REVISION := 3cdc66be
+compare-runs: lab ## Wall time of three kinds of run, against a revision (root): make compare-runs [REVISION=main] [SYSTEM=heartbeat] [RUNS=1]
+	@$(AS_ROOT) env PYTHONPATH=molecule/lab $(PYTHON_ENV) $(TOOLS)/compare_runs.py $(or $(REVISION),$(GOALS_REVISION)) $(SYSTEM) $(RUNS:%=--runs %)
 
 many-hosts: setup ## Time and memory of the controller with 10, 50 and 200 stand-in hosts: make many-hosts [SYSTEM=checkup] [HOSTS="10 50"]
-	@PYTHONPATH=$(TOOLS):plugins:tests/unit $(PYTHON_ENV) tests/bench/many_hosts.py $(SYSTEM:%=--role %) $(if $(HOSTS),--hosts $(HOSTS))
+	@PYTHONPATH=$(TOOLS):plugins:molecule/lab:tests/unit $(PYTHON_ENV) tests/bench/many_hosts.py $(SYSTEM:%=--role %) $(if $(HOSTS),--hosts $(HOSTS))
 
 workflows: ## Check the GitHub workflows with actionlint
 	@$(TOOLS)/workflows

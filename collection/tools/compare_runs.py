@@ -1,37 +1,59 @@
 #!/usr/bin/env python3
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compares the processor time of a run with nothing to do: the working tree against a git revision.
+"""Compares the wall time of each system's playbook: the working tree against a git revision.
 
-Each of the two converges its own Molecule scenario, since variables may have been renamed. Then the system's playbook
-runs on the two clusters in turn, so that the load of the machine affects both alike. The time includes the modules on
-the nodes. The caches that speed up the scenarios are off, because users do not have them. Needs root.
+Both build the first example of the working tree as a user does: by SSH with pipelining, with an unpatched Ansible and
+without the lab's caches. The two take turns, each time on new machines, whose boot is not counted. The logs of the last
+round stay in ``build/compare-old`` and ``build/compare-new``. Needs root, and a quiet machine.
 """
 
 from __future__ import annotations
 
 import argparse
 import os
+import platform
 import re
-import resource
 import statistics
 import subprocess
 import sys
+import time
+from collections.abc import Mapping, Sequence
+from importlib.metadata import version
 from pathlib import Path
+from typing import NamedTuple
+
+from steadfast_examples import ARTEFACT
+from steadfast_user import UserExample
+from steadfast_verbs import has_changed
 
 ROOT = Path(__file__).resolve().parents[2]
 BIN = ROOT / ".venv" / "bin"
-#: the playbook of each system -> the smallest scenario that builds it
-SCENARIOS = {
-    "heartbeat": "heartbeat",
-    "keepalived": "keepalived",
-    "pacemaker": "pacemaker_pair",
-    "redis_cluster": "redis_single_host",
-    "tomcat": "tomcat_single_host",
-    "elasticsearch": "elasticsearch",
+FIRST_RUN = "first run"
+NOTHING_TO_DO = "nothing to do"
+ONE_SETTING = "one setting"
+#: system -> a harmless setting that needs a reload or a rolling change
+SETTINGS: Mapping[str, Mapping[str, object]] = {
+    "heartbeat": {"heartbeat_deadtime": "3"},
+    "keepalived": {"keepalived_router_id": "{{ inventory_hostname }}-changed"},
+    "pacemaker": {"pacemaker_totem": {"token": 4000}},
+    "redis_cluster": {"redis_cluster_config": {"slowlog-max-len": 256}},
+    "elasticsearch": {"elasticsearch_config": {"indices.recovery.max_bytes_per_sec": "60mb"}},
+    "tomcat": {"tomcat_environment": {"SHOP_SETTING": "changed"}},
 }
-#: The working tree may take this many times as long as the revision.
-LIMIT = 1.2
+#: kind of run -> the highest share of the revision's time
+USUAL_GOALS = {FIRST_RUN: 1.0, NOTHING_TO_DO: 0.5, ONE_SETTING: 1.0}
+GOALS = {system: {FIRST_RUN: 0.5, NOTHING_TO_DO: 0.4, ONE_SETTING: 0.5} for system in ("heartbeat", "keepalived")}
+ROW = "{:15}{:15}{:>8}{:>10}{:>8}{:>10}{:>7}{:>6}  {}"
+
+
+class Run(NamedTuple):
+    """What one run of a playbook has taken."""
+
+    seconds: float
+    tasks: int
+    #: those that not all hosts have skipped
+    tasks_run: int
 
 
 def run_command(tree: Path, *command: str | Path, **environment: str) -> str:
@@ -70,67 +92,79 @@ def check_out(revision: str) -> Path:
     return tree
 
 
-def measure_run(tree: Path, system: str) -> tuple[float, bool]:
-    """Run the playbook of a system. Return the processor time in seconds, and whether it has changed a node."""
-    scenario = SCENARIOS[system]
-    lab = tree / "molecule" / "lab"
-    inventories = [tree / "build" / "lab" / scenario / "inventory.yml", lab / "inventory"]
-    inventories.append(tree / "molecule" / scenario / "inventory")
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    output = run_command(
-        tree,
-        BIN / "ansible-playbook",
-        *(f"--inventory={inventory}" for inventory in inventories),
-        # Under this name the lab starts a new Python for each module, as SSH does, and its time is counted.
-        "--extra-vars=ansible_python_interpreter=/bin/python3",
-        f"steadfast.ha.{system}",
-        ANSIBLE_CONNECTION_PLUGINS=str(lab / "connection"),
-        MOLECULE_PROJECT_DIRECTORY=str(tree),
-        MOLECULE_SCENARIO_DIRECTORY=str(tree / "molecule" / scenario),
-        MOLECULE_SCENARIO_NAME=scenario,
-        PYTHONPATH=str(lab),
+def measure_run(example: UserExample, kind: str) -> Run:
+    """Run the playbook of the system. Raises RuntimeError if it fails, or is not of that kind."""
+    start = time.monotonic()
+    output = example.check_playbook(f"steadfast.ha.{example.system}")
+    seconds = time.monotonic() - start
+    if has_changed(output) == (kind == NOTHING_TO_DO):
+        raise RuntimeError(f"the recap does not fit the run '{kind}': see {example.directory / 'log'}")
+    tasks = re.split(r"(?m)^TASK \[", output)[1:]
+    tasks_run = [task for task in tasks if re.search(r"(?m)^(ok|changed|included|failed|fatal): ", task)]
+    print(f"{example.lab_name}, {kind}: {seconds:.1f} s", file=sys.stderr)
+    return Run(seconds, len(tasks), len(tasks_run))
+
+
+def measure_round(example: UserExample) -> dict[str, Run]:
+    """Return kind -> its run, all on the same new machines. Raises RuntimeError."""
+    try:
+        example.boot()
+        runs = {kind: measure_run(example, kind) for kind in (FIRST_RUN, NOTHING_TO_DO)}
+        example.add_variables(**SETTINGS[example.system])
+        return {**runs, ONE_SETTING: measure_run(example, ONE_SETTING)}
+    finally:
+        example.remove()
+
+
+def compute_median(runs: Sequence[Run]) -> Run:
+    """Return the median of each figure."""
+    return Run(
+        statistics.median(run.seconds for run in runs),
+        statistics.median_low(run.tasks for run in runs),
+        statistics.median_low(run.tasks_run for run in runs),
     )
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    seconds = after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
-    return seconds, re.search(r" changed=[1-9]", output) is not None
 
 
-def compare_system(trees: list[Path], system: str, runs: int) -> list[float]:
-    """Return the median processor time in each checkout. Exits if a run changes a node."""
-    for tree in trees:
-        if not (tree / "build" / "lab" / SCENARIOS[system] / "lab.json").exists():
-            run_command(tree, BIN / "molecule", "converge", "--scenario-name", SCENARIOS[system])
-        # Not counted: a scenario may have converged with other variables than those of its inventory.
-        measure_run(tree, system)
-    rounds = [[measure_run(tree, system) for tree in trees] for _ in range(runs)]
-    if any(has_changed for results in rounds for _seconds, has_changed in results):
-        sys.exit(f"{system}: a second run has changed a node, so there is nothing to compare")
-    return [statistics.median(seconds for seconds, _has_changed in results) for results in zip(*rounds)]
+def compare_system(system: str, old_artefact: Path, count: int) -> bool:
+    """Print a row for each kind of run, and return whether all meet their goals. Raises RuntimeError."""
+    sides = [UserExample(system, "compare-old", artefact=old_artefact), UserExample(system, "compare-new")]
+    rounds = [[measure_round(side) for side in sides] for _ in range(count)]
+    meets_goals = True
+    for kind, goal in GOALS.get(system, USUAL_GOALS).items():
+        old, new = (compute_median([runs[kind] for runs in side]) for side in zip(*rounds))
+        share = new.seconds / old.seconds
+        meets_goals &= share <= goal
+        cells = [cell for run in (old, new) for cell in (f"{run.seconds:.1f}", f"{run.tasks} ({run.tasks_run})")]
+        print(ROW.format(system, kind, *cells, f"{share:.2f}", goal, "ok" if share <= goal else "MISSED"), flush=True)
+    return meets_goals
+
+
+def print_heading(revision: str, count: int) -> None:
+    """Print the machine, the versions and the names of the columns."""
+    model = re.search(r"(?m)^model name\s*: (.*)", Path("/proc/cpuinfo").read_text(encoding="utf-8"))
+    cores = len(os.sched_getaffinity(0))
+    print(f"{model[1] if model else platform.machine()}, {cores} cores, load {os.getloadavg()[0]:.1f} at the start")
+    print(f"Linux {platform.release()}, Python {platform.python_version()}, ansible-core {version('ansible-core')}")
+    print(f"old: {revision}; new: {run_command(ROOT, 'git', 'describe', '--always', '--dirty').strip()}")
+    print(f"Median of {count}. Tasks: all headings, and in brackets those that ran on some host.\n")
+    print(ROW.format("system", "run", "old, s", "tasks", "new, s", "tasks", "share", "goal", "").rstrip(), flush=True)
 
 
 def main() -> int:
-    """Print one row for each system. Return 1 if one is above the limit."""
+    """Print the table. Return 1 if a goal is missed."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("revision")
-    parser.add_argument("systems", nargs="*", metavar="SYSTEM", help=f"default: {', '.join(SCENARIOS)}")
-    parser.add_argument("--runs", type=int, default=3, help="measured runs on each side")
-    parser.add_argument("--keep", action="store_true", help="leave the labs up, for the next comparison")
+    parser.add_argument("systems", nargs="*", metavar="SYSTEM", help=f"default: {', '.join(SETTINGS)}")
+    parser.add_argument("--runs", type=int, default=3, help="rounds on each side")
     arguments = parser.parse_args()
-    if unknown := set(arguments.systems) - set(SCENARIOS):
-        parser.error(f"unknown system {', '.join(unknown)}: choose from {', '.join(SCENARIOS)}")
-    trees = [check_out(arguments.revision), ROOT]
-    ratios = []
-    print(f"{'system':15}{arguments.revision:>12}{'working tree':>14}{'ratio':>7}", flush=True)
-    for system in arguments.systems or SCENARIOS:
-        try:
-            before, now = compare_system(trees, system, arguments.runs)
-        finally:
-            if not arguments.keep:
-                for tree in trees:
-                    run_command(tree, BIN / "molecule", "destroy", "--scenario-name", SCENARIOS[system])
-        ratios.append(now / before)
-        print(f"{system:15}{before:10.1f} s{now:12.1f} s{now / before:7.2f}", flush=True)
-    return int(max(ratios) > LIMIT)
+    if unknown := set(arguments.systems) - set(SETTINGS):
+        parser.error(f"unknown system {', '.join(unknown)}: choose from {', '.join(SETTINGS)}")
+    if arguments.runs < 1:
+        parser.error("--runs must be at least 1")
+    old_artefact = check_out(arguments.revision) / ARTEFACT.relative_to(ROOT)
+    print_heading(arguments.revision, arguments.runs)
+    results = [compare_system(system, old_artefact, arguments.runs) for system in arguments.systems or SETTINGS]
+    return int(not all(results))
 
 
 if __name__ == "__main__":

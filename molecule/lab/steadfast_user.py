@@ -34,6 +34,9 @@ _AROUND_DPKG = "/run/lab-snapshots"
 class UserExample(Example):
     """One example in a lab of its own."""
 
+    #: the installed collection that the operator gets
+    artefact: Path = ARTEFACT
+
     @property
     def uses_ssh(self) -> bool:
         """Always."""
@@ -55,7 +58,7 @@ class UserExample(Example):
     def install_collection(self) -> None:
         """Give the operator the present artefact, and the whole directory."""
         shutil.rmtree(self.collection)
-        shutil.copytree(ARTEFACT, self.collection)
+        shutil.copytree(self.artefact, self.collection)
         subprocess.run(["chown", "-R", f"{OPERATOR_UID}:{OPERATOR_UID}", self.directory], check=True)
 
     def build(self) -> None:
