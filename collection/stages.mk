@@ -23,7 +23,7 @@ LONG_LISTS := $(addprefix long-,$(filter-out heartbeat_devices,$(MAIN_SCENARIOS)
 ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix core-,$(filter-out heartbeat_interop,$(SIDE_SCENARIOS)) node tutorials) \
 	$(addprefix newest-,$(SIDE_SCENARIOS) node) oldest-tutorials \
-	$(foreach kind,verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux \
+	$(foreach kind,alone verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux \
 	$(addprefix workload-,haproxy postgresql large_redis java_apps lvs web_stack) \
 	$(addprefix upgrade-,guide $(SYSTEMS)) \
 	$(addprefix cloud-,heartbeat keepalived pacemaker) $(addprefix slow-,unit simulation soak fuzz)
@@ -35,7 +35,7 @@ BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-plays short-fuzz slow-
 # Beside another cluster, a long list also takes nearly twice as long.
 ALONE := long-% other-debian-% upgrade-% \
 	$(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux \
-	$(foreach kind,core oldest newest example verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
+	$(foreach kind,core oldest newest example alone verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
 
 # One stage, with its output in a file, its progress on the screen, and its result in the log.
 stage.%:
@@ -85,6 +85,9 @@ example-site: lab ## The repository in examples/site, as a user runs it
 
 verbs-%: lab ## The same with each verb and a patch night, while a client watches
 	@$(call in_lab,example-$*) $(LAB_PYTEST) tests/examples --example $*
+
+alone-%: lab ## The play in the README of a system's role, which has that role alone
+	@$(call in_lab,alone-$*) $(LAB_PYTEST) tests/alone --system $*
 
 estates-%: lab ## Check up and adopt clusters of a system that shell scripts have built
 	@$(LAB_PYTEST) tests/estates --system $*

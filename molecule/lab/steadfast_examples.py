@@ -241,16 +241,22 @@ class Example:
         """Return the inventory, or the variables of its group, as the user has written them."""
         return read_example(self.name)
 
+    def _read_lab_inventory(self) -> Any:
+        return yaml.safe_load(self._lab_inventory.read_text(encoding="utf-8"))["all"]
+
+    def replace_addresses(self, text: str) -> str:
+        """Return the text of a page with the addresses of the lab."""
+        return _replace_addresses(text, self._read_lab_inventory())
+
     def write_inventory(self) -> None:
         """Write the operator's files from the page."""
-        lab = yaml.safe_load(self._lab_inventory.read_text(encoding="utf-8"))["all"]
-        example = yaml.safe_load(_replace_addresses(self.read_inventory(), lab))
+        example = yaml.safe_load(self.replace_addresses(self.read_inventory()))
         if "all" not in example:
             hosts = dict.fromkeys(_PAGES[self.name][2][self.system])
             example = {"all": {"children": {self.system: {"hosts": hosts, "vars": example}}}}
         (self.directory / "variables.yml").write_text(yaml.safe_dump(dict(self.variables)), encoding="utf-8")
         (self.directory / "inventory.yml").write_text(yaml.safe_dump(example, sort_keys=False), encoding="utf-8")
-        self._write_connections(lab)
+        self._write_connections(self._read_lab_inventory())
 
     def _write_connections(self, lab: Any) -> None:
         """Write the inventory that says how the machines are reached."""
@@ -280,8 +286,12 @@ class Example:
 
 def read_example(name: str, checkout: Path = ROOT) -> str:
     """Return the first YAML block of the page of an example."""
-    page = (checkout / _PAGES[name][0]).read_text(encoding="utf-8")
-    return str(re.findall(r"(?s)```yaml\n(.*?)```", page)[0])
+    return read_first_block(checkout / _PAGES[name][0])
+
+
+def read_first_block(page: Path) -> str:
+    """Return the first YAML block of a Markdown file."""
+    return str(re.findall(r"(?s)```yaml\n(.*?)```", page.read_text(encoding="utf-8"))[0])
 
 
 def read_elasticsearch_password() -> str:
