@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import Any
 
 import rule_docs
-import task_docs
 import template_docs
 import yaml
 
@@ -145,12 +144,11 @@ def render_index() -> str:
 
 
 def main() -> None:
-    """Write the pages of all roles, their index, the list of rules, and the tables in their READMEs."""
+    """Write the pages of all roles, their index, and the list of rules."""
     INDEX.write_text(render_index(), encoding="utf-8")
     RULES.write_text(rule_docs.render_page(), encoding="utf-8")
     for role in list_roles():
         get_page_path(role).write_text(render_page(role), encoding="utf-8")
-        (role / "README.md").write_text(task_docs.render_readme(role), encoding="utf-8")
 
 
 if __name__ == "__main__":
