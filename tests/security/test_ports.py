@@ -18,7 +18,7 @@ TABLE = (ROOT / "SECURITY.md").read_text(encoding="utf-8").partition("## Ports a
 ROWS = re.findall(r"(?m)^\| (\w+) \| `(\S+)` \|[^|]*\| ([\w ]+) \|", TABLE)
 RULES = set(re.findall(r"(?m)`([\w-]+)` \|$", TABLE))
 #: The table says when these are there.
-OPTIONAL_PORTS = {"vrrp", "tcp/2224", "tcp/5403", "udp/45564"}
+OPTIONAL_PORTS = {"vrrp", "ah", "tcp/2224", "tcp/5403", "udp/45564"}
 #: the ports of the example of Redis -> the default ones
 DEFAULT_PORTS = {"tcp/7000": "tcp/6379", "tcp/7001": "tcp/6379", "tcp/17000": "tcp/16379", "tcp/17001": "tcp/16379"}
 CONNECT = """
@@ -85,6 +85,8 @@ def test_the_first_example_has_the_ports_of_the_table_and_no_finding(system: str
         places = {(node, port) for node in example.nodes for port in list_ports(example, node)}
         ports = {DEFAULT_PORTS.get(port, port) for _node, port in places}
         assert set(audiences) - OPTIONAL_PORTS <= ports <= set(audiences)
+        # No example uses AH. Its protocol number stands in the place of a port.
+        assert not any(re.search(r":51\s", shell(example, node, "ss -Hanw")) for node in example.nodes)
         for node, port in places:
             if port.startswith("tcp/"):
                 expected = results[audiences[DEFAULT_PORTS.get(port, port)]]
