@@ -7,6 +7,7 @@ from __future__ import annotations
 import errno
 import os
 import pwd
+import re
 import shlex
 from collections.abc import Iterator, Sequence
 
@@ -15,7 +16,9 @@ from .launchers import (
     CODE_VARIABLES,
     HAS_OPERAND,
     INTERPRETERS,
+    OPTION_VARIABLES,
     PROPERTIES,
+    SCRIPT_MODULES,
     TAKES_CODE,
     WRAPPERS,
     normalize_name,
@@ -60,7 +63,7 @@ def describe_unsafe_command(
     """Return why root must not run a command in a directory, or ''. Without root, it is always ''.
 
     With an empty ``search_path``, a program without a path is not looked up: only what it starts is judged.
-    The text has no argument of the command, which may be a secret.
+    The text ends with the path that has to be corrected. It has no other argument than a file that root would run.
     """
     if os.getuid() != 0:
         return ""
@@ -68,7 +71,9 @@ def describe_unsafe_command(
         # Each file is judged before the reader opens it.
         for path in _Reader(directory, search_path).list_files(command):
             if part := find_unsafe_part(path, evidence):
-                return f"another user than root can change {part}"
+                # What is no file may be a secret that was taken for a script.
+                is_named = path != part and os.path.isfile(path)
+                return f"another user than root can change {f'{path} through {part}' if is_named else part}"
     except OSError as error:
         return f"its files cannot be checked: {error.strerror}"
     return ""
@@ -85,6 +90,15 @@ def _read_first_line(path: str) -> list[str]:
         return []
     with open(path, "rb") as file:
         return parse_first_line(file.read(256))
+
+
+def _find_ip_command(arguments: Sequence[str]) -> Sequence[str]:
+    """Return what follows ``netns exec NAME`` or ``vrf exec NAME``. ip takes the beginnings of its words, too."""
+    for index, (kind, verb) in enumerate(zip(arguments, arguments[1:])):
+        if kind.startswith(("net", "v")) and "exec".startswith(verb):
+            has_name = {"-a", "-all", "--all"}.isdisjoint(arguments[:index])
+            return arguments[index + (3 if has_name else 2) :]
+    return ()
 
 
 class _Reader:
@@ -113,8 +127,8 @@ class _Reader:
             yield from self._read_wrapper(name, arguments)
         elif name in INTERPRETERS:
             yield from self._read_interpreter(name, arguments)
-        elif name == "ip" and "exec" in arguments:
-            yield from self._start(arguments[arguments.index("exec") + 2 :])
+        elif name == "ip":
+            yield from self._start(_find_ip_command(arguments))
 
     def _start(self, command: Sequence[str]) -> Iterator[str]:
         """As in a new process, a change of the directory ends with that command."""
@@ -151,7 +165,8 @@ class _Reader:
                     yield from self._start(split_words(value.lstrip("@-:+!")))
         elif name == "start-stop-daemon" and {("flag", "--start"), ("flag", "-S")}.isdisjoint(options):
             return
-        if starts_shell or name in HAS_OPERAND:
+        # setarch takes its operand only as the first argument.
+        if starts_shell or (name in HAS_OPERAND and not (name == "setarch" and options)):
             more, command = split_options(command[1:], WRAPPERS[name])
             options += more
         values = dict(options)
@@ -168,7 +183,7 @@ class _Reader:
             yield from self._start([values["script"], *command])
         elif starts_shell:
             yield from self._read_interpreter("sh", command)
-        else:
+        elif name != "script":
             yield from self._read_variables(command)
             yield from self._start(command)
 
@@ -177,9 +192,16 @@ class _Reader:
         yield from self._read_options(options)
         # Python looks for modules beside its script, or else in the working directory.
         has_local_modules = name == "python" and ("flag", "-I") not in options
-        if has_local_modules and "code" in dict(options) and self._search_path:
+        values = dict(options)
+        if has_local_modules and "module" in values and self._search_path:
             yield self._directory
-        if not operands or name in TAKES_CODE or {"code", "script"} & dict(options).keys():
+        if values.get("module") in SCRIPT_MODULES:
+            options, operands = split_options(operands, SCRIPT_MODULES[values["module"]])
+            values = dict(options)
+        takes_code = name in TAKES_CODE and not values.get("mode", "").startswith("e")
+        if not operands or takes_code or {"code", "module", "script"} & values.keys():
+            return
+        if name == "sh" and list(arguments) == ["-n", *operands]:  # It only tests the syntax.
             return
         if name == "sh" and ("flag", "-c") in options:
             yield from self._read_text(operands[0], operands[1:])
@@ -193,9 +215,21 @@ class _Reader:
                 yield from self._start([f"{script}/{entry}"])
         elif name == "sh" and not os.path.exists(script):
             yield from self._search(operands[0], os.R_OK)
+        elif name in ("perl", "ruby"):
+            yield from self._read_own_first_line(name, script)
         elif name == "node" and options and "/" not in operands[0]:
             # That was the value of one of its many options.
             yield from self._read_interpreter(name, operands[1:])
+
+    def _read_own_first_line(self, name: str, script: str) -> Iterator[str]:
+        """Perl and Ruby take options from the ``#!`` line. If it names another interpreter, Perl starts that."""
+        words = " ".join(_read_first_line(script)).split()
+        for index, word in enumerate(words, 1):
+            if name in word:
+                yield from self._read_options(split_options(words[index:], INTERPRETERS[name])[0])
+                return
+        if words and name == "perl":
+            yield from self._start([*words, script])
 
     def _read_options(self, options: Sequence[tuple[str, str]]) -> Iterator[str]:
         for meaning, value in options:
@@ -207,11 +241,15 @@ class _Reader:
                 yield self._locate(value)
             elif meaning == "library":
                 yield from map(self._locate, value.split(":"))
+            elif meaning == "use" and re.match(r"lib\b", value):
+                yield from map(self._locate, re.findall(r"[^\s=,'\"()]+", value)[1:])
 
     def _read_variables(self, words: list[str]) -> Iterator[str]:
         """Take each NAME=VALUE off the start of ``words``."""
         while words and "=" in words[0].partition("/")[0]:
             name, _equals, value = words.pop(0).partition("=")
+            if interpreter := OPTION_VARIABLES.get(name):
+                yield from self._read_options(split_options(split_words(value), INTERPRETERS[interpreter])[0])
             value = ":".join(map(os.path.expanduser, value.split(":")))
             if name == "PATH":
                 if value == PATH and not self._search_path:
@@ -226,11 +264,19 @@ class _Reader:
             if words[0] == "export":
                 del words[0]
             yield from self._read_variables(words)
-            if words[:1] == ["cd"]:
+            if words[:1] in (["exec"], ["command"]):
+                del words[0]
+            # Only these two can have left options here.
+            options, words[:] = split_options(words, {"value": "-a"})
+            if ("flag", "-v") in options or ("flag", "-V") in options:
+                continue
+            if words[:1] in (["cd"], ["pushd"]):
                 self._directory = self._locate(words[-1])
             elif words[:1] in (["."], ["source"]):
                 yield from self._read_interpreter("sh", words[1:])
             elif words[:1] == ["eval"]:
                 yield from self._start(["sh", "-c", " ".join(words[1:])])
+            elif words[:1] == ["trap"]:
+                yield from self._start(["sh", "-c", *words[1:]])
             else:
-                yield from self._start(words[1:] if words[:1] == ["exec"] else words)
+                yield from self._start(words)

@@ -8,6 +8,10 @@ from collections.abc import Sequence
 
 #: program -> meaning -> its options with that meaning. Each takes a value. The meanings:
 #: value      nothing that is run
+#: attached   the same, but only in the word of the option, as in -i.bak. It may be left out
+#: setting    the name of a shell's option, in the next word: -oe pipefail
+#: mode       with "exec", the first operand is the script
+#: use        a module of Perl. The module lib takes directories of code
 #: user       who runs the command
 #: directory  where it runs
 #: variable   NAME=VALUE for its environment
@@ -16,6 +20,7 @@ from collections.abc import Sequence
 #: library    files or directories of code, separated by colons
 #: script     the script. The operands are data then
 #: code       the program itself, or a module. The operands are data then
+#: module     the same, and the options after it are the module's
 Meanings = dict[str, str]
 
 _SU = {
@@ -42,6 +47,7 @@ WRAPPERS: dict[str, Meanings] = {
     "nsenter": {"value": "-t --target -G --setgid", "user": "-S --setuid"},
     "prlimit": {},
     "runuser": _SU,
+    "script": {"value": "-B -E -I -O -T -m -o", "attached": "-t", "shell": "-c --command"},
     "setarch": {},
     "setpriv": {
         "value": "--ruid --euid --rgid --egid --regid --groups --inh-caps --ambient-caps --bounding-set --securebits "
@@ -76,35 +82,54 @@ WRAPPERS: dict[str, Meanings] = {
     "time": {"value": "-f --format -o --output"},
     "timeout": {"value": "-s --signal -k --kill-after"},
     "unshare": {"value": "-G --setgid --propagation", "user": "-S --setuid", "directory": "-w --wd"},
-    "xargs": {"value": "-a --arg-file -d --delimiter -E -I -L -n --max-args -P --max-procs -s --max-chars"},
+    "xargs": {
+        "value": "-a --arg-file -d --delimiter -E -I -L -n --max-args -P --max-procs -s --max-chars",
+        "attached": "-e -i -l",
+    },
 }
 #: of systemd-run -> its meaning
 PROPERTIES = {"Environment": "variable", "EnvironmentFile": "library", "User": "user", "WorkingDirectory": "directory"}
 #: the wrappers with one operand before their command
-HAS_OPERAND = ("chroot", "chrt", "faketime", "flock", "setarch", "sg", "steadfast-check", "taskset", "timeout")
+HAS_OPERAND = "chroot chrt faketime flock script setarch sg steadfast-check taskset timeout".split()
 INTERPRETERS: dict[str, Meanings] = {
-    "awk": {"value": "-F -v --assign", "script": "-f --file -E --exec", "library": "-i --include -l --load"},
+    "awk": {
+        "value": "-F -v --assign",
+        "script": "-f --file -E --exec",
+        "library": "-i --include -l --load",
+        "mode": "-W",
+    },
     "expect": {"value": "-c", "script": "-f -b"},
     "java": {"script": "-jar", "library": "-cp -classpath --class-path -p --module-path", "code": "-m --module"},
     "lua": {"value": "-e -l"},
     "make": {"script": "-f --file --makefile", "library": "-C --directory"},
     "node": {"code": "-e --eval -p --print", "library": "-r --require --import"},
-    "perl": {"code": "-e -E", "value": "-M -m", "library": "-I"},
+    "perl": {"code": "-e -E", "attached": "-C -D -F -V -d -i -x", "use": "-M -m", "library": "-I"},
     "php": {"code": "-r", "value": "-d", "script": "-f --file", "library": "-c --php-ini -z"},
-    "python": {"code": "-c -m", "value": "-W -X --check-hash-based-pycs"},
-    "ruby": {"code": "-e", "value": "-E", "library": "-I -r", "directory": "-C"},
+    "python": {"module": "-c -m", "value": "-W -X --check-hash-based-pycs"},
+    "ruby": {"code": "-e", "value": "-E", "attached": "-F -K -W -i -x", "library": "-I -r", "directory": "-C"},
     "run-parts": {"value": "-a --arg -u --umask --regex"},
-    "sed": {"code": "-e --expression", "script": "-f --file"},
-    "sh": {"value": "-o -O", "library": "--rcfile --init-file"},
+    "sed": {"code": "-e --expression", "attached": "-i", "script": "-f --file"},
+    "sh": {"setting": "-o -O", "library": "--rcfile --init-file"},
     "tclsh": {"value": "-encoding"},
+}
+_PROFILER = {"value": "-o --outfile -s --sort", "module": "-m"}
+#: the modules of Python that run a script
+SCRIPT_MODULES: dict[str, Meanings] = {
+    "cProfile": _PROFILER,
+    "doctest": {"value": "-o --option"},
+    "pdb": {"value": "-c --command", "module": "-m"},
+    "profile": _PROFILER,
+    "trace": {"value": "-f --file -C --coverdir --ignore-module --ignore-dir", "module": "--module"},
 }
 #: Their first operand is no file.
 TAKES_CODE = ("awk", "make", "sed")
 #: Their values name code that a program loads.
 CODE_VARIABLES = (
     "BASH_ENV CLASSPATH LD_AUDIT LD_LIBRARY_PATH LD_PRELOAD NODE_PATH PATH PERL5LIB PERLLIB PYTHONHOME PYTHONPATH "
-    "PYTHONUSERBASE RUBYLIB"
+    "PYTHONPYCACHEPREFIX PYTHONUSERBASE RUBYLIB"
 ).split()
+#: variable -> the interpreter that takes options from it
+OPTION_VARIABLES = {"NODE_OPTIONS": "node", "PERL5OPT": "perl", "RUBYOPT": "ruby"}
 
 _OTHER_NAMES = {
     **dict.fromkeys("ash bash csh dash fish ksh mksh posh rbash tcsh yash zsh".split(), "sh"),
@@ -130,15 +155,21 @@ def split_options(arguments: Sequence[str], meanings: Meanings) -> tuple[list[tu
     An option without a value has the meaning ``flag``, and itself as the value.
     """
     known = {option: meaning for meaning, names in meanings.items() for option in names.split()}
-    options = []
+    options: list[tuple[str, str]] = []
     rest = list(arguments)
-    while rest and rest[0].startswith(("-", "+")):
+    while rest and rest[0].startswith(("-", "+")) and "module" not in dict(options):
         word = rest.pop(0)
         if word == "--":
             break
         for option, attached in _split_word(word, known):
             if option not in known:
                 options.append(("flag", option))
+            elif known[option] == "attached":
+                options.append(("value", attached))
+            elif known[option] == "setting":
+                # Other shells take the name from the same word, so a path is the script.
+                if rest and "/" not in rest[0] and "." not in rest[0]:
+                    options.append(("value", rest.pop(0)))
             elif attached or rest:
                 options.append((known[option], attached or rest.pop(0)))
     return options, rest
@@ -156,6 +187,6 @@ def _split_word(word: str, known: dict[str, str]) -> list[tuple[str, str]]:
     options = []
     for end, letter in enumerate(word[1:], 2):
         options.append((f"-{letter}", word[end:]))
-        if f"-{letter}" in known:
+        if known.get(f"-{letter}") not in (None, "setting"):
             break
     return options

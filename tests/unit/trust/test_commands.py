@@ -24,6 +24,7 @@ echo '#!/bin/sh' | tee APP/x plain node1-check.sh >/dev/null
 ln -s /usr/bin/python3 APP/python; ln -s /bin/sh my-shell; ln -s APP/x link
 echo '#!APP/python' >venv; echo '#! SAFE/venv' >nested; echo '#!/bin/sh APP/x' >argument
 echo '#!/usr/bin/env -S nice APP/python -u' >split; echo '#!SAFE/loop' >loop
+echo '#!/usr/bin/perl -CS -IAPP' >perl-library; echo '#!/usr/bin/env perl' >perl-plain
 chmod +x * APP/x; chown 65534 APP"""
 WRAPPERS = [
     "",
@@ -31,7 +32,8 @@ WRAPPERS = [
     | nice -n -5 | ionice -c3 -n 7 | chrt -f 1 | taskset -c 0 | nohup | setsid -fw | stdbuf -oL -e 0 | busybox env
     | flock -w 3 APP/lock | sudo -n A=b | sudo -u #0 | runuser -u root -- | setpriv --reuid=0 | time -o APP/x
     | xargs -n 1 | ip netns exec a | systemd-run -u a --wait | /lib64/ld-linux-x86-64.so.2 | chroot / | unshare -n
-    | sh -c 'exec "$@"' sh | SAFE/steadfast-check a.service | nice -5""".split("|"),
+    | sh -c 'exec "$@"' sh | SAFE/steadfast-check a.service | nice -5
+    | setarch -R | setarch x86_64 -R | ip -n a net e a | ip -all netns exec | ip vrf exec a | xargs -iE""".split("|"),
 ]
 UNSAFE = r"""APP/x
 APP/missing
@@ -80,7 +82,39 @@ runuser -u nobody -- sudo -n APP/x
 systemd-run -p WorkingDirectory=APP sh x
 su -c APP/x
 su - root -c APP/x
-su root APP/x""".splitlines()
+su root APP/x
+bash -oe pipefail APP/x
+bash -eou pipefail APP/x
+bash -oc pipefail APP/x
+sh -c 'bash -o "$A" APP/x'
+zsh -onoclobber APP/x
+sh -n +n APP/x
+perl -CE APP/x
+perl -i.save APP/x
+perl -Mlib=SAFE,APP -MEv SAFE/plain
+perl '-Mlib qw(APP)' SAFE/plain
+perl SAFE/perl-library
+perl SAFE/venv
+SAFE/perl-library
+ruby -i.save APP/x
+sed -i.save -f APP/x
+env 'PERL5OPT=-IAPP -MEv' perl SAFE/plain
+env RUBYOPT=-rAPP/x SAFE/plain
+env 'NODE_OPTIONS=--require APP/x' SAFE/plain
+env PYTHONPYCACHEPREFIX=APP SAFE/plain
+script -qc APP/x /dev/null
+script /dev/null --command APP/x
+awk -W exec APP/x
+bash -c 'exec -a name APP/x'
+bash -c 'command -p APP/x'
+bash -c 'pushd APP; ./x'
+sh -c "trap 'APP/x' EXIT"
+sh -c 'case a in b) true;; a) APP/x;; esac'
+sh -c '(case a in a) true;; esac && APP/x)'
+sh -c 'case $(APP/x) in a) true;; esac'
+python3 -m cProfile -o SAFE/out APP/x
+python3 -m pdb -c c APP/x
+env -C APP python3 -m x -I""".splitlines()
 SAFE = r"""SAFE/plain APP/x
 SAFE/node1-check.sh APP/x
 /usr/bin/test -x APP/x
@@ -101,7 +135,16 @@ sudo -u nobody sh -c 'APP/x; sudo true'
 start-stop-daemon --status --exec APP/x
 runuser -u nobody -- sh APP/x
 su - nobody -c APP/x
-setpriv --reuid=65534 APP/x""".splitlines()
+setpriv --reuid=65534 APP/x
+sh -n APP/x
+sh -c 'case APP/x in APP/a|APP/b) true;; (APP/c | APP/d) false;; esac'
+sh -c 'command -v APP/x; trap - EXIT'
+perl -CE SAFE/perl-plain APP/x
+SAFE/perl-plain APP/x
+awk -W interactive 1 APP/x
+script -qc true APP/x
+SAFE/script start APP/x
+python3 -m cProfile -o APP/x SAFE/plain APP/x""".splitlines()
 
 
 @pytest.fixture(scope="module")
@@ -144,6 +187,11 @@ def test_python_would_import_from_a_shared_directory(tmp_path: Path) -> None:
     assert not describe_unsafe_command(["python3", "-I", f"{tmp_path}/script"])
 
 
+def test_a_refusal_names_the_script_and_no_other_argument(tree: Path) -> None:
+    assert ask("/bin/sh APP/x secret", tree) == fill("another user than root can change APP/x through APP", tree)
+    assert "secret" not in ask("env -C APP node --token secret x", tree)
+
+
 def test_what_cannot_be_followed_is_not_run(tree: Path) -> None:
     assert "cannot be checked" in ask("SAFE/loop", tree)
 
@@ -180,6 +228,10 @@ def test_the_commands_of_a_unit(tree: Path, unit: str, is_safe: bool) -> None:
         'vrrp_script a {\nscript "SAFE/steadfast-run cloud id=a user=root -- /bin/true + SAFE/venv"\n}',
         'vrrp_script a {\nscript "/usr/bin/sudo -n APP/x"\nuser nobody\n}',
         'vrrp_instance a {\nnotify_master "/bin/sh APP/x" root\n}',
+        'vrrp_instance a {\nnotify_stop "/bin/sh SAFE/../\\141\\x70p/x" root\n}',
+        'vrrp_instance a {\nnotify "SAFE/steadfast-run notify id=a user=root -- /bin/sh SAFE/../\\141pp/x"\n}',
+        'vrrp_instance a {\nnotify_stop "/bin/sh -c \\"APP/x\\"" root\n}',
+        "vrrp_instance a {\nnotify_stop '/bin/sh APP/x' root\n}",
         'global_defs {\nscript_user nobody\nstartup_script "/bin/sh APP/x"\n}',
         'virtual_server 192.0.2.1 80 {\nMISC_CHECK {\nmisc_path "/bin/sh APP/x"\nuser root\n}\n}',
     ],
