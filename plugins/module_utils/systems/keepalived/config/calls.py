@@ -14,10 +14,9 @@ from urllib.parse import quote, unquote
 
 from ....pipeline.variables.cloud_address import CloudAddress
 from ....pipeline.variables.health_checks import HealthCheck, build_command
-from ....trust.shell_text import split_words
 from ..types import RoleParams, ScriptValues, VrrpValues
 from .header import hash_text
-from .parser import Document, Statement, find_all, get_value, merge_blocks, walk_statements
+from .parser import Document, Statement, find_all, get_value, merge_blocks, split_command, walk_statements
 from .runner.records import RESULTS_DIR
 
 RUNNER = "steadfast-run"
@@ -182,11 +181,11 @@ def _parse_call(section: Statement, line: Statement, user: str) -> Call:
     end = words.index("--") if "--" in words else 0
     options = dict(word.split("=", 1) for word in words[2:end] if "=" in word)
     if not (options.get("id", "").isalnum() and words[0].endswith(f"/{RUNNER}")):
-        return Call(section, line, user, split_words(line.value))
+        return Call(section, line, user, split_command(line.value))
     kind = words[1]
     user = options.get("user", user).partition(":")[0]
     if kind == "notify":
-        return Call(section, line, user, split_words(" ".join(words[end + 1 :])), kind, options)
+        return Call(section, line, user, split_command(" ".join(words[end + 1 :])), kind, options)
     texts = " ".join(words[end + 1 :]).partition("+")[::2]
     command, status_command = ([unquote(word.strip("'")) for word in _WORD.findall(text)] for text in texts)
     return Call(section, line, user, command, kind, options, status_command)

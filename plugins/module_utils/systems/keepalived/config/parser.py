@@ -13,6 +13,12 @@ from typing import Optional
 from .preprocessor import Line, Preprocessor, ReadFiles
 
 _TOKEN = re.compile(r'"[^"]*"|[{}]|[^\s{}"]+')
+#: keepalived reads these lines by rules of their own: see alloc_strvec_quoted in its lib/parser.c.
+_SCRIPT_LINE = re.compile(r"(notify\w*|misc_path|quorum_up|quorum_down|(\w+_fifo_|startup_|shutdown_)?script)\s")
+_QUOTED = re.compile(r"""\\.|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'""")
+_SCRIPT_TOKEN = re.compile(rf"""(?:{_QUOTED.pattern}|[^\s"'\\])+""")
+_ESCAPE = re.compile(r"\\(?:x([0-9A-Fa-f]{1,2})|([0-7]{1,3})|(.))")
+_CONTROLS = dict(zip("abEfnrtv", "\a\b\x1b\f\n\r\t\v"))
 
 
 @dataclass
@@ -66,7 +72,8 @@ def parse_config(
     stack = [root]
     for line in preprocessor.lines:
         current: Optional[Statement] = None
-        for token in _TOKEN.findall(line.text):
+        is_script = _SCRIPT_LINE.match(line.text)
+        for token in (_SCRIPT_TOKEN if is_script else _TOKEN).findall(line.text):
             # The opening brace may be on the line after its keyword.
             if token == "{" and stack[-1].block:  # noqa: S105 - a word of the file
                 stack.append(stack[-1].block[-1])
@@ -80,9 +87,26 @@ def parse_config(
                 current = Statement([token.strip('"')], locate(line))
                 stack[-1].block.append(current)
             else:
-                current.words.append(token.strip('"'))
+                current.words.append(_remove_quotes(token) if is_script else token.strip('"'))
     unreadable += [f"{statement.location}: the block {statement.keyword} is not closed" for statement in stack[1:]]
     return Document(root.block, unreadable, preprocessor.included_paths)
+
+
+def split_command(text: str) -> list[str]:
+    """Return the program and the arguments that keepalived makes of the value of a check or notify script."""
+    return [_ESCAPE.sub(_decode_escape, _remove_quotes(token)) for token in _SCRIPT_TOKEN.findall(text)]
+
+
+def _remove_quotes(token: str) -> str:
+    return _QUOTED.sub(lambda match: match[0] if match[0].startswith("\\") else match[0][1:-1], token)
+
+
+def _decode_escape(match: re.Match[str]) -> str:
+    hexadecimal, octal, letter = match.groups()
+    if letter:
+        return str(_CONTROLS.get(letter, letter))
+    code = int(hexadecimal, 16) if hexadecimal else int(octal, 8) % 256
+    return os.fsdecode(bytes([code])).replace("\0", "")
 
 
 def find_all(statements: Iterable[Statement], *keywords: str) -> list[Statement]:
