@@ -11,6 +11,7 @@ import itertools
 import os
 from collections.abc import Sequence
 
+from .root_guard import START_LIMIT_S
 from .transient_units import ALLOW_DURING_SHUTDOWN, LAUNCH_ERRORS, PATH, build_kill_command
 from .worker import Outcome, Task
 
@@ -33,7 +34,7 @@ def build_command_task(command: Sequence[str], user: str, timeout_ms: int, *, sy
         *("systemd-run", "--quiet", "--wait", "--collect", "--pipe", f"--unit={unit}", "--service-type=oneshot"),
         f"--uid={_NOBODY if user == 'nobody' else user}",
         # The call ends also if the daemon crashes.
-        f"--property=TimeoutStartSec={timeout_ms}ms",
+        f"--property=TimeoutStartSec={timeout_ms + START_LIMIT_S * 1000}ms",
         *("--property=KillSignal=SIGKILL", "--property=LogLevelMax=crit", ALLOW_DURING_SHUTDOWN),
         "--",
         *(argument.replace("$", "$$") for argument in command),

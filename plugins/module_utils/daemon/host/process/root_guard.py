@@ -19,14 +19,19 @@ from ....trust.files import describe_unsafe_files
 #: The output of a task begins like this if its command was not run.
 NOT_RUN = "cannot run"
 REFUSED = f"{NOT_RUN} it as root"
+#: The guard prints this directly before it runs the command. The task's own time begins then.
+STARTED = "root-guard:started"
+#: A task has at least this long until then. The first question starts Python, which a busy machine delays.
+START_LIMIT_S = 5
 #: The daemon's own calls, by name.
 _SYSTEM_TOOLS = ("systemctl", "reboot")
-#: Only root owns /. $0 is the approval: see trust/approval.py.
+#: Only root owns /. $0 is the approval: see trust/approval.py. Nobody reads the output if the daemon has ended.
 _SCRIPT = """\
 if [ -O / ] && ! {{ [ -s "$0" ] && . "$0"; }}; then
     reason=$({rule} "$0" "$@" 2>&1) || {{ echo "{refused}: $reason"; exit 126; }}
 fi
 case $1 in /*) [ -x "$1" ] || {{ echo "{not_run} $1: it is missing, or not executable"; exit 126; }} ;; esac
+trap '' PIPE; printf {started} 2>/dev/null; trap - PIPE
 exec "$@" {redirection}"""
 
 
@@ -49,6 +54,7 @@ class RootGuard:
             rule=shlex.join([sys.executable, "-IS", *rule]),
             not_run=NOT_RUN,
             refused=REFUSED,
+            started=STARTED,
             redirection="" if keeps_output else ">/dev/null 2>&1",
         )
         return (*argv[:start], "/bin/sh", "-c", script, approval, *command)

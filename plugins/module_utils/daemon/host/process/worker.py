@@ -25,7 +25,7 @@ from typing import TYPE_CHECKING, Any, Callable, Protocol, TypedDict
 from ....programs.accounts import look_up_user
 from ..state import save_memory, save_services
 from .connections import send_request
-from .root_guard import NOT_RUN, RootGuard
+from .root_guard import NOT_RUN, START_LIMIT_S, STARTED, RootGuard
 
 if TYPE_CHECKING:
     import socket
@@ -141,6 +141,8 @@ class _Job:
     process: subprocess.Popen[bytes]
     task: Task
     deadline: float | None
+    #: whether its command still waits for the guard
+    is_starting: bool
     output: bytearray = field(default_factory=bytearray)
     timed_out: bool = False
 
@@ -218,8 +220,9 @@ class Worker:
             if task.stdin:
                 stdin = _create_memory_file(task.stdin)
             uid, gid, groups = look_up_user(task.user) if task.user else (None, None, None)
+            argv = self._guard.wrap(task.argv, keeps_output=bool(task.timeout_s))
             process = subprocess.Popen(  # noqa: S603 - the guard asks whether root may run it
-                self._guard.wrap(task.argv, keeps_output=bool(task.timeout_s)),
+                argv,
                 stdin=stdin,
                 stdout=subprocess.PIPE,
                 stderr=subprocess.STDOUT,
@@ -236,8 +239,10 @@ class Worker:
         finally:
             if stdin != subprocess.DEVNULL:
                 os.close(stdin)
-        deadline = time.monotonic() + task.timeout_s if task.timeout_s else None
-        job = self._running[process.pid] = _Job(number, process, task, deadline)
+        is_starting = argv != task.argv
+        limit_s = max(task.timeout_s, START_LIMIT_S) if is_starting else task.timeout_s
+        deadline = time.monotonic() + limit_s if task.timeout_s else None
+        job = self._running[process.pid] = _Job(number, process, task, deadline, is_starting)
         if deadline is None:
             self._send_reply("started", number, process.pid)
         if process.stdout is not None:
@@ -250,7 +255,13 @@ class Worker:
             data = os.read(descriptor, 65536)
         except BlockingIOError:
             return
-        job.output += data[: OUTPUT_LIMIT - len(job.output)]
+        job.output += data
+        if job.is_starting and STARTED.encode() in job.output:
+            job.is_starting = False
+            job.output = job.output.replace(STARTED.encode(), b"", 1)
+            if job.deadline is not None:
+                job.deadline = time.monotonic() + job.task.timeout_s
+        del job.output[OUTPUT_LIMIT:]
         if not data:  # a daemon that the script left behind may keep it open much longer than the script lives
             self._selector.unregister(descriptor)
             if job.process.stdout is not None:
@@ -276,11 +287,16 @@ class Worker:
             if job.process.stdout is not None and not job.process.stdout.closed:
                 self._collect_output(job, job.process.stdout.fileno())
             del self._running[pid]
-            code = None if job.timed_out else job.process.returncode
-            text = job.output.decode("utf-8", "replace")
-            is_refused = code == 126 and text.startswith(NOT_RUN)
-            outcome = Outcome(None, error=text.splitlines()[0]) if is_refused else Outcome(code, text, job.timed_out)
-            self._send_reply("done", job.number, outcome)
+            self._send_reply("done", job.number, _build_outcome(job))
+
+
+def _build_outcome(job: _Job) -> Outcome:
+    text = job.output.decode("utf-8", "replace")
+    if job.timed_out:
+        return Outcome(None, text, timed_out=True, error="did not start in time" if job.is_starting else "")
+    if job.process.returncode == 126 and text.startswith(NOT_RUN):
+        return Outcome(None, error=text.splitlines()[0])
+    return Outcome(job.process.returncode, text)
 
 
 def _call_or_return_error(load: Callable[..., Any], arguments: tuple[Any, ...]) -> Any:

@@ -6,12 +6,15 @@ from __future__ import annotations
 
 import os
 import signal
+import subprocess
 import time
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
 from module_utils.daemon.host.loop import Loop
+from module_utils.daemon.host.process.commands import build_command_task, find_start_error
+from module_utils.daemon.host.process.root_guard import RootGuard
 from module_utils.daemon.host.process.worker import Outcome, Task
 from module_utils.daemon.host.process.worker_client import WorkerClient
 
@@ -87,6 +90,31 @@ def test_a_script_is_skipped_while_another_user_can_change_it(
     for owner, outcome in ((0, Outcome(3)), (65534, refusal), (0, Outcome(3))):
         os.chown(script, owner, 0)
         assert run(loop, worker, Task(("/bin/sh", str(script)), timeout_s=timeout_s)) == outcome
+
+
+@pytest.mark.needs_root
+def test_the_time_of_the_guard_does_not_count_against_a_check(loop: Loop, worker: WorkerClient, tmp_path: Path) -> None:
+    script = tmp_path / "script"
+    script.touch()
+    os.chown(script, 65534, 0)
+    outcome = run(loop, worker, build_command_task(["/bin/sh", str(script)], "root", 1, systemd=False))
+    assert "another user" in find_start_error(outcome)
+
+
+@pytest.mark.needs_root
+def test_a_check_whose_guard_hangs_has_not_run(loop: Loop, worker: WorkerClient, tmp_path: Path) -> None:
+    task = build_command_task(["/bin/true"], "root", 2000, systemd=False)
+    assert run(loop, worker, task).ok
+    next(tmp_path.glob("trust/*.approval")).write_text("sleep 60")
+    assert find_start_error(run(loop, worker, task))
+
+
+def test_a_task_still_runs_if_the_daemon_has_ended(tmp_path: Path) -> None:
+    reader, writer = os.pipe()
+    os.close(reader)
+    argv = RootGuard(str(tmp_path)).wrap(["/bin/true"], keeps_output=True)
+    with open(writer, "wb") as output:
+        subprocess.run(argv, stdout=output, check=True, timeout=60)
 
 
 def test_a_hung_script_is_killed_with_all_its_children(loop: Loop, worker: WorkerClient, tmp_path: Path) -> None:
