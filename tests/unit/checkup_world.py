@@ -39,6 +39,7 @@ def build_machine(host: str, number: int) -> Machine:
         "unknown_ports": [],
         "exposures": {},
         "config_tests": {},
+        "unsafe_services": {},
         "sockets": [],
     }
 

@@ -173,6 +173,8 @@ class Machine(TypedDict):
     exposures: dict[str, Verdict]
     #: each of ``Member.services`` that can test its configuration -> the error, or ''
     config_tests: dict[str, str]
+    #: with the part slow: each of ``Member.services`` -> why root should not run commands of that unit
+    unsafe_services: dict[str, list[str]]
     #: if a member has ``services``: the TCP sockets that wait for clients
     sockets: list[Listener]
 

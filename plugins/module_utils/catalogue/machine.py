@@ -23,6 +23,7 @@ from ..host.network import read_links
 from ..host.packet_filter import Verdict, choose_worst, judge_stranger, read_tables
 from ..host.process import Run
 from ..host.service_config import TEST_COMMANDS, run_config_tests
+from ..host.start_programs import read_unsafe_services
 from .exposure import QNETD, Exposure
 from .facts import ClosedPort, Machine, Member, Part
 from .peers import is_loopback
@@ -83,7 +84,7 @@ def build_query(members: Sequence[Member[Any, Any]]) -> list[MemberQuery]:
     ]
 
 
-def read_machine(node: Node, members: Sequence[MemberQuery]) -> Machine:
+def read_machine(node: Node, members: Sequence[MemberQuery], *, has_slow_part: bool = False) -> Machine:
     """Return this host. Raises HostError, OSError."""
     run = node.run
     ports = sorted({port for member in members for port in member["ports"]})
@@ -112,6 +113,7 @@ def read_machine(node: Node, members: Sequence[MemberQuery]) -> Machine:
         "unknown_ports": unknown_ports,
         "exposures": _judge_exposures(node, members),
         "config_tests": run_config_tests(run, sorted(services.intersection(TEST_COMMANDS))),
+        "unsafe_services": read_unsafe_services(run, services) if has_slow_part else {},
         "sockets": [listener for listener in node.listeners if services and listener["protocol"] == "tcp"],
         "clock": [node.started_at, time.time()],
     }
@@ -207,4 +209,4 @@ def add_parts(state: StateParts, node: Node, parts: Collection[Part], members: S
     """For the module SYSTEM_info: note in a state which parts it has, and add the machine if that is one of them."""
     state["parts"] = sorted({"runtime", *parts})
     if "machine" in parts:
-        state["machine"] = read_machine(node, build_query(members))
+        state["machine"] = read_machine(node, build_query(members), has_slow_part="slow" in parts)

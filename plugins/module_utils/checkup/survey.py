@@ -58,7 +58,7 @@ def read_survey(node: Node, readers: Mapping[str, Reader[Any, Any]], *, has_expo
         if node.unread_servers:
             errors.setdefault(system, "; ".join(node.not_checked[pid] for pid in sorted(node.unread_servers)))
     survey: Survey = {
-        "machine": read_machine(node, build_query(all_members)),
+        "machine": read_machine(node, build_query(all_members), has_slow_part=True),
         "states": states,
         "exports": exports,
         "errors": errors,

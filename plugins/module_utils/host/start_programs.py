@@ -7,7 +7,7 @@ from __future__ import annotations
 import ast
 import os
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import TypedDict
 
 from .files import read_bytes
@@ -17,6 +17,7 @@ from .unit_commands import describe_unsafe_commands
 #: A command of ``systemctl show`` whose failure ends the start: its program, and its words.
 _COMMAND = re.compile(r"(?m)^Exec\w+=\{ path=(/.*?) ; argv\[\]=(.*) ; ignore_errors=no ;")
 _PYTHON_SCRIPT = re.compile(r"\S*/python[\d.]*(?: -[A-Z]+)* (/[^\s$]+\.py)(?: |$)")
+_UNIT_NAME = re.compile(r"\w[\w@.:\\-]*")
 _COMPILE = "import sys; compile(open(sys.argv[1], 'rb').read(), 'script', 'exec')"
 #: With one of these, the unit sees other files than we do. Source: systemd.exec(5), "Paths".
 _OTHER_VIEWS = ("RootDirectory", "RootImage", "BindPaths", "BindReadOnlyPaths")
@@ -50,6 +51,17 @@ def read_start_programs(run: Run, unit: str) -> StartPrograms:
 def read_unsafe_commands(run: Run, unit: str) -> list[str]:
     """Return why root must not run commands of an installed unit. ``systemctl show`` would lose their quotes."""
     return describe_unsafe_commands(run(["systemctl", "cat", unit])[1])
+
+
+def read_unsafe_services(run: Run, names: Iterable[str]) -> dict[str, list[str]]:
+    """Return unit -> why root should not run its commands. A name that is no unit has no reasons."""
+    reasons = {}
+    for name in filter(_UNIT_NAME.fullmatch, sorted(names)):
+        try:
+            reasons[name] = read_start_programs(run, name)["unsafe"]
+        except OSError as error:
+            reasons[name] = [f"its files cannot be checked: {error.strerror}"]
+    return reasons
 
 
 def _find_damaged_files(run: Run, output: str) -> Iterator[str]:

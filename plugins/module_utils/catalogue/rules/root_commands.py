@@ -37,9 +37,12 @@ def check_root_command(
 
 def _check_units(facts: Facts[Any, Any]) -> Iterator[Finding]:
     for member in facts.running:
-        for programs in member.start_programs:
-            unit = programs["unit"]
-            for reason in programs["unsafe"]:
+        units = {programs["unit"]: programs["unsafe"] for programs in member.start_programs}
+        if member.host in facts.machines:
+            services = facts.machines[member.host]["unsafe_services"]
+            units.update({name: services[name] for name in member.services if name in services})
+        for unit, reasons in units.items():
+            for reason in reasons:
                 text = f"{unit} runs a command as root, and {reason}"
                 yield Finding(member.host, text, f"systemctl cat {unit}", unit, member.instance)
 

@@ -1,0 +1,39 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The unit of a cluster's service is the user's own: verify reports it, and a daily run does not read it."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Any
+
+import pytest
+from checkup_world import build_facts
+from module_utils.catalogue.facts import Member
+from module_utils.catalogue.machine import add_parts
+from module_utils.catalogue.rule import apply_rules
+from module_utils.catalogue.rules.root_commands import START_PROGRAM_UNSAFE
+from module_utils.host.inspection import Node
+
+
+@pytest.mark.needs_root
+@pytest.mark.parametrize(("parts", "units"), [(["machine", "slow"], ["app"]), (["machine"], [])])
+def test_a_service_that_runs_a_users_script_as_root(tmp_path: Path, parts: Any, units: list[str]) -> None:
+    script = tmp_path / "run.sh"
+    script.touch()
+    os.chown(script, 65534, 0)
+    texts = {"app": f"ExecStart={script}", "other": f"User=nobody\nExecStart={script}"}
+
+    def run(command: Sequence[str]) -> tuple[int, str, str]:
+        if command[0] == "ip":
+            return 0, "[]", ""
+        return 0, texts.get(command[-1], "") if list(command[:2]) == ["systemctl", "cat"] else "", ""
+
+    member: Any = Member(host="a", pid=7, services=[*texts, "Filesystem::/dev/sdb"])
+    state: Any = {}
+    add_parts(state, Node(run, ""), parts, [member])
+    facts: Any = build_facts("x", [member])
+    facts.machines["a"] = state["machine"]
+    assert [finding.subject for finding in apply_rules([START_PROGRAM_UNSAFE], facts).findings] == units
