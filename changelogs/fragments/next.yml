@@ -9,7 +9,8 @@ security_fixes:
   - keepalived - while a health check failed on all nodes, any host could take the VIP from them with packets of IP protocol 51.
     ``health_checks`` and ``arp_check`` now believe only the members, and listen to AH only if the instance uses it.
   - tomcat - root converts an application to jakarta only if no other user can change the converter.
-  - Verify and the check-up report ``root-command-unsafe`` and ``start-program-unsafe``. A plan also refuses such a command in your own unit.
+  - Verify and the check-up report ``root-command-unsafe`` and ``start-program-unsafe``. A plan also refuses such a command in your own template of a unit.
+    The unit of a service that the cluster starts is only reported.
   - heartbeat - any local user could keep the daemon from starting, by taking the name of a socket. The message about a second daemon now names its process.
   - heartbeat - a local user could block ``hb_addnode`` and ``hb_delnode`` with a lock on ``/etc/ha.d``.
   - heartbeat - a local user who flooded the status socket could make ``cl_status``, ``heartbeat -k`` and the check-up fail for root.
@@ -34,7 +35,9 @@ bugfixes:
   - checkup - reading the firewall no longer loads a kernel module of the legacy iptables.
   - checkup - two clusters could get the same name in the report.
   - elasticsearch - verify and the verbs take ``elasticsearch_service_user`` and ``elasticsearch_config_dir`` without ``elasticsearch_install=archive``.
-  - The refusal of a script that another user can change names the easy ways first. Give the check another user, or copy the script.
+  - heartbeat - the time that a busy machine needs to start a check or script no longer counts against its timeout. A check that has not started kills no service.
+  - keepalived - plan and check-up read single quotes and escapes in the line of a script as keepalived does.
+  - The refusal of a script that another user can change names that script, and the easy ways first. Give the check another user, or copy the script.
 
 breaking_changes:
   - heartbeat, keepalived, pacemaker - a run is refused while another user can change a script that root runs. Give it another user, or copy it.
