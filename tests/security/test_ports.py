@@ -18,7 +18,7 @@ TABLE = (ROOT / "SECURITY.md").read_text(encoding="utf-8").partition("## Ports a
 ROWS = re.findall(r"(?m)^\| (\w+) \| `(\S+)` \|[^|]*\| ([\w ]+) \|", TABLE)
 RULES = set(re.findall(r"(?m)`([\w-]+)` \|$", TABLE))
 #: The table says when these are there.
-OPTIONAL_PORTS = {"vrrp", "tcp/2224", "tcp/5403", "udp/45564"}
+OPTIONAL_PORTS = {"vrrp", "ah", "tcp/2224", "tcp/5403", "udp/45564"}
 #: the ports of the example of Redis -> the default ones
 DEFAULT_PORTS = {"tcp/7000": "tcp/6379", "tcp/7001": "tcp/6379", "tcp/17000": "tcp/16379", "tcp/17001": "tcp/16379"}
 CONNECT = """
@@ -65,7 +65,7 @@ def connect(example: Example, node: str, port: int, version: int = 4) -> str:
 
 
 def list_warnings(output: str) -> set[str]:
-    return RULES.intersection(re.findall(r"\(rule\s+([\w-]+)\)", output.replace("-\n", "-")))
+    return RULES.intersection(re.findall(r"\[(?:high|medium): ([\w-]+)", output))
 
 
 def list_ports(example: Example, node: str) -> Iterator[str]:
@@ -85,6 +85,8 @@ def test_the_first_example_has_the_ports_of_the_table_and_no_finding(system: str
         places = {(node, port) for node in example.nodes for port in list_ports(example, node)}
         ports = {DEFAULT_PORTS.get(port, port) for _node, port in places}
         assert set(audiences) - OPTIONAL_PORTS <= ports <= set(audiences)
+        # No example uses AH. Its protocol number stands in the place of a port.
+        assert not any(re.search(r":51\s", shell(example, node, "ss -Hanw")) for node in example.nodes)
         for node, port in places:
             if port.startswith("tcp/"):
                 expected = results[audiences[DEFAULT_PORTS.get(port, port)]]
@@ -153,7 +155,12 @@ def test_a_new_cluster_has_its_bus_closed_until_the_uninstall(redis: Example) ->
 
 
 def test_an_open_cluster_stays_open_and_is_reported_until_it_is_closed(redis: Example) -> None:
-    assert list_warnings(run_verb(redis, "", node_manage_firewall=False, **TWO_HOSTS)) == {"bus-open"}
+    assert list_warnings(run_verb(redis, "", fails=True, node_manage_firewall=False, **TWO_HOSTS)) == {"bus-open"}
+    # The example's own variables outrank those of a single run.
+    variables = redis.directory / "variables.yml"
+    variables.write_text(json.dumps({**redis.variables, "ha_accept": ["masters-on-one-machine", "bus-open"]}))
+    run_verb(redis, "", node_manage_firewall=False, **TWO_HOSTS)
+    variables.write_text(json.dumps(redis.variables))
     assert list_warnings(run_verb(redis, "")) == {"bus-open"}
     assert {connect(redis, node, 17000) for node in redis.nodes} == {"connected"}
     assert "tcp/17001" in run_checkup(redis)["bus-open"]
