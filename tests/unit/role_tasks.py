@@ -96,6 +96,8 @@ class _Walk:
         result = {
             "details": plan.details,
             "turns": plan.turns,
+            "error": "",
+            "has_steps": False,
             "hosts": [ANY],
             "baseline": HEALTHY,
             "node": {"installs": False},
@@ -173,4 +175,5 @@ def list_node_tasks(plan: Plan) -> list[str]:
     """Return what the role node runs, for a plan of ``node_plans``."""
     if not (plan.details["pending"] or plan.details["checks_health"]):
         return []
-    return _Walk("node", plan, __cluster_plan={"node": plan.details, "prepares": True}).run("change.yml")
+    result = {"error": "", "node": plan.details, "prepares": True}
+    return _Walk("node", plan, __cluster_plan=result).run("change.yml")

@@ -50,8 +50,9 @@ def make_play(*systems: str) -> dict[str, Any]:
 def test_a_system_needs_only_the_names_in_its_variables(system: str) -> None:
     for variables in ({}, WITH_NAME.get(system, {})):
         run = make_run(system, make_facts("Debian 13"), **variables)
-        needs = run.resolve_role_variable(next(iter(run.hosts)), f"__{system}_needs")
-        assert hosts.list_needed_names({system: needs}) == (["b"] if variables else [])
+        # keepalived finds its members by addresses only.
+        names = run.resolve_role_variable(next(iter(run.hosts)), f"__{system}_names") if system in WITH_NAME else []
+        assert hosts.list_needed_names({system: {"names": names}}) == (["b"] if variables else [])
 
 
 @pytest.mark.parametrize(

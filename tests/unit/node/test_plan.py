@@ -14,7 +14,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from module_utils.host.process import HostError
-from module_utils.node import apply, health, layout
+from module_utils.node import apply, health, layout, scope
 from module_utils.node.blocks import BEGIN, END, append_block, remove_block, split_block
 from module_utils.node.plan import list_first_steps
 from module_utils.node.prerequisites import managers, table, updates
@@ -278,6 +278,7 @@ def test_two_clusters_on_one_host_do_not_undo_each_other(state: dict[str, Any]) 
         opening = {"name": system, "port": 1, "from": ["a", *others]}
         variables = {**HOSTS_AND_TRUST, "manage_firewall": True, "stagger_updates": True, "members": ["a", *others]}
         variables.update(is_limited=is_limited, needs=make_empty_needs([system]), openings=[opening])
+        variables["clusters"] = {system: ["a", *others]}
         return list(simulate_run(state, dict.fromkeys(others, bare), **variables))
 
     def get_trusted_hosts() -> str:
@@ -319,7 +320,7 @@ def test_a_running_system_keeps_its_openings(state: dict[str, Any]) -> None:
 
 
 def test_verify_finds_every_prerequisite_that_was_never_done(state: dict[str, Any]) -> None:
-    assert set(table.VARIABLES) == set(table.PREREQUISITES) - {"needs"}
+    assert set(scope.VARIABLES) == set(table.PREREQUISITES) - {"needs"}
     state["files"].update(KEYS)
     given = {f"node_{name}": value for name, value in {**ALL, **HOSTS_AND_TRUST, "manage_firewall": "False"}.items()}
     bare = copy.deepcopy(state)

@@ -26,7 +26,7 @@ def test_a_rule_warns(machines: str, updating: str, is_staggered: bool, rule: st
         host: {"machine_id": machine, "host_firewall": {"name": ""}, "has_automatic_updates": host in updating}
         for host, machine in zip("ab", machines)
     }
-    params: Any = {host: {"members": list(states), "stagger_updates": is_staggered} for host in states}
+    params: Any = {host: {"members": list(states), "clusters": {}, "stagger_updates": is_staggered} for host in states}
     findings = risks.find_risks(Cluster(list(states), params, states))
     assert [finding.rule for finding in findings] == ([rule] if rule else [])
 
