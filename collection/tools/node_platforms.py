@@ -23,7 +23,7 @@ sys.path.insert(0, str(ROOT / "plugins"))
 from module_utils.node import config, plan, scope, values  # noqa: E402
 from module_utils.node.params import parse_params  # noqa: E402
 from module_utils.node.types import Config, NodeCluster, Params  # noqa: E402
-from module_utils.pipeline.plan import Plan, format_steps  # noqa: E402
+from module_utils.pipeline.plan import Plan  # noqa: E402
 from module_utils.pipeline.types import Cluster, Host, HostInput  # noqa: E402
 
 DIRECTORY = ROOT / "tests" / "unit" / "node" / "platforms"
@@ -102,7 +102,9 @@ def render_plan(platform: str) -> str:
     params = build_params("a", state["os_family"], addresses=addresses, manage_hosts=True, **SPEC["variables"])
     planned, configs = plan_hosts(["a"], {"a": params}, {"a": state})
     node = configs["a"]
-    lines = [format_steps(planned.steps), f"packages: {' '.join(node['packages']) or 'none'}"]
+    # One line for each step: the table of a run wraps its cells, and ``shows`` would not be found.
+    lines = [f"{step.action} | clients will notice: {step.clients} | {step.reason}" for step in planned.steps]
+    lines.append(f"packages: {' '.join(node['packages']) or 'none'}")
     for prerequisite, change in node["changes"].items():
         lines += [f"\n=== {prerequisite}", *(f"$ {shlex.join(command)}" for command in change["first"])]
         lines += [f"--- {path}\n{text.rstrip()}" for path, text in change["files"].items()]
