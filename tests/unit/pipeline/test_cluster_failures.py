@@ -21,5 +21,5 @@ from plugins.filter.cluster_failures import list_failures
     ],
 )
 def test_a_turn_fails_also_if_its_module_gave_no_reason(result: dict[str, Any], count: int) -> None:
-    hostvars: Any = {"app1": {"__cluster_failure": "", "__tomcat_turn_result": result}}
-    assert len(list_failures(["app1"], ["app1"], hostvars, "tomcat")) == count
+    hostvars: Any = {"app1": {"__cluster_failure": "", "__cluster_turn_result": result}}
+    assert len(list_failures(["app1"], ["app1"], hostvars)) == count

@@ -63,7 +63,8 @@ def test_a_choice_that_yaml_reads_as_a_boolean_needs_no_quotes() -> None:
 
 def test_ansible_checks_no_variable_before_the_first_task_of_a_system() -> None:
     checked = []
-    for role in (ROOT / "roles/mod_jk", *(path.parents[1] for path in ROOT.glob("roles/*/tasks/plan.yml"))):
+    systems = [path.parent.name for path in ROOT.glob("plugins/module_utils/systems/*/system.py")]
+    for role in (ROOT / "roles" / name for name in ("mod_jk", "node", *systems)):
         specs = yaml.load((role / "meta/argument_specs.yml").read_bytes(), yaml.CSafeLoader)["argument_specs"]
         checked += [name for name, spec in specs.items() if "options" in spec and (role / f"tasks/{name}.yml").exists()]
     # It runs no pipeline.
