@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Mapping
+from functools import cached_property
 from typing import Any, ClassVar
 
 from ansible.errors import AnsibleError
@@ -15,7 +16,7 @@ from ..module_utils.node.params import PlayInput
 from ..module_utils.node.scope import SETTINGS
 from ..module_utils.pipeline.errors import ValidationError, raise_errors
 from ..module_utils.pipeline.refusal import list_messages
-from ..module_utils.pipeline.types import Arguments, HostInput, Variables
+from ..module_utils.pipeline.types import HostInput, Variables
 from ..module_utils.pipeline.variables.options import Option
 from ..module_utils.pipeline.variables.other_roles import find_other_variables
 from ..plugin_utils.runtime.ansible_internals import list_extra_names
@@ -41,7 +42,7 @@ class ActionModule(StepAction):
         "expected": {"type": "dict", "default": {}},
     }
 
-    def run_step(self) -> Arguments:
+    def run_step(self) -> HostResult:
         if self._task.delegate_to in self.others:
             return self._read_other(str(self._task.delegate_to))
         if find_lock_error(self):
@@ -50,7 +51,7 @@ class ActionModule(StepAction):
         is_run = not self.is_verifying and {"__cluster_verb", "__cluster_keeps_settings"}.isdisjoint(self.task_vars)
         return self._read_host(has_settings=is_run)
 
-    def _read_other(self, host: str) -> Arguments:
+    def _read_other(self, host: str) -> HostResult:
         """Read a member that is not in the batch, with its own variables. It may be down, so this never fails."""
         self.task_vars = {
             **self.own_vars["ansible_delegated_vars"][host],
@@ -59,21 +60,21 @@ class ActionModule(StepAction):
         }
         self._templar = self._templar.copy_with_new_env(available_variables=self.task_vars)
         try:
-            result = dict(self._read_host(has_settings=False))
+            result = self._read_host(has_settings=False)
         except AnsibleError as error:
             return {"skipped": True, "msg": str(error)}
         result.pop("ansible_facts", None)
         return {"skipped": True} if result.get("failed") or result.get("errors") else result
 
-    def _read_host(self, *, has_settings: bool) -> Arguments:
+    def _read_host(self, *, has_settings: bool) -> HostResult:
         facts = self.gather_missing_facts(prerequisites.FACTS if has_settings else self.system.facts)
         prerequisites.add_node_defaults(self)
         result: HostResult = {"errors": [], "_ansible_no_log": self.is_hidden}
         try:
-            variables = result["variables"] = self._resolve_variables()
+            result["variables"] = self._variables
             if has_settings:
-                result["node"] = self._read_settings(variables)
-            result["params"] = self._parse_params(variables, _opens_ports_for_first_start(result))
+                result["node"] = self._read_settings()
+            result["params"] = self._parse_params(_opens_ports_for_first_start(result))
         except ValidationError as error:
             return {**facts, "errors": list_messages(error)}
         if self.arguments["parts"]:
@@ -82,8 +83,9 @@ class ActionModule(StepAction):
                 return {**facts, **result["state"]}
         return {**facts, **result}
 
-    def _resolve_variables(self) -> Variables:
-        """Return the variables of the system's roles by their full names. Raises ValidationError."""
+    @cached_property
+    def _variables(self) -> Variables:
+        """The variables of the system's roles by their full names. Raises ValidationError."""
         if "distribution" in self.system.facts:
             check_family(self.task_vars["ansible_facts"])
         roles = [self.system.name, *self.system.other_roles]
@@ -101,9 +103,9 @@ class ActionModule(StepAction):
         options = {**NODE_OPTIONS, **list_distribution_options(roles), **options}
         return resolve_variables(options, self.task_vars, self._templar.template)
 
-    def _parse_params(self, variables: Variables, opens_ports: bool) -> Any:
+    def _parse_params(self, opens_ports: bool) -> Any:
         """Raises ValidationError."""
-        unprefixed = {name.removeprefix(f"{self.system.name}_"): value for name, value in variables.items()}
+        unprefixed = {name.removeprefix(f"{self.system.name}_"): value for name, value in self._variables.items()}
         host_input = HostInput(
             variables={
                 **unprefixed,
@@ -133,16 +135,16 @@ class ActionModule(StepAction):
             )
         return list(map(str, self.task_vars["ansible_play_hosts_all"]))
 
-    def _read_settings(self, variables: Variables) -> NodeResult:
+    def _read_settings(self) -> NodeResult:
         """Raises ValidationError. The system's own checks have the better words for its variables."""
         try:
             node_variables = prerequisites.resolve_node_variables(self)
-            return prerequisites.read_node(self, node_variables, self._describe_needs(variables))
+            return prerequisites.read_node(self, node_variables, self._describe_needs())
         except ValidationError:
-            self._parse_params(variables, opens_ports=False)
+            self._parse_params(opens_ports=False)
             raise
 
-    def _describe_needs(self, variables: Variables) -> PlayInput:
+    def _describe_needs(self) -> PlayInput:
         """Return what the system needs of this host. Raises ValidationError."""
         name = self.system.name
         play = prerequisites.describe_play(self, SETTINGS)
@@ -151,11 +153,11 @@ class ActionModule(StepAction):
             play["needs"][name] = {**needs, "names": self.read_variable(f"__{name}_names", [])}
         except Exception as error:  # A template can raise anything.
             raise ValidationError(f"a variable of the role {name} is invalid: {error}") from None
-        if self.host in variables[f"{name}_members"]:
+        if self.host in self._variables[f"{name}_members"]:
             openings = self.read_variable(f"{name}_firewall_openings") or []
             play["openings"] += openings
             play["owners"] = {opening["name"]: name for opening in openings}
-            if service_name := variables.get(f"{name}_service_name"):
+            if service_name := self._variables.get(f"{name}_service_name"):
                 play["cluster_names"] = {name: [service_name]}
         return play
 

@@ -82,7 +82,6 @@ class ActionModule(ActionBase):
                 templar=self._templar,
                 shared_loader_obj=self._shared_loader_obj,
             )
-            result: Result = action.run(task_vars=self._task_vars)
+            return dict(action.run(task_vars=self._task_vars))
         finally:
             os.unlink(local)
-        return result

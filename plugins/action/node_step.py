@@ -7,7 +7,7 @@ from __future__ import annotations
 import contextlib
 import json
 from collections.abc import Callable, Mapping
-from typing import ClassVar, TypedDict
+from typing import ClassVar
 
 from ansible.errors import AnsibleError
 
@@ -17,7 +17,6 @@ from ..module_utils.node.values import compute_values
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.inventory.clusters import ROLES, list_members
 from ..module_utils.pipeline.refusal import list_messages
-from ..module_utils.pipeline.types import Arguments
 from ..module_utils.pipeline.variables.options import Option
 from ..plugin_utils.runtime.inventory import open_inventory
 from ..plugin_utils.runtime.node_files import read_node_file
@@ -25,11 +24,20 @@ from ..plugin_utils.steps import node_health, node_plan, prerequisites
 from ..plugin_utils.steps.checks import NodeChecker
 from ..plugin_utils.steps.cluster import raise_host_errors
 from ..plugin_utils.steps.member import enter_role
-from ..plugin_utils.steps.results import HOST, MEMBER, VALUES, FilesResult, HostResult, MemberResult, ValuesResult
+from ..plugin_utils.steps.results import (
+    HOST,
+    MEMBER,
+    VALUES,
+    FilesResult,
+    HostResult,
+    MemberResult,
+    TaskResult,
+    ValuesResult,
+)
 from ..plugin_utils.steps.step import StepAction
 
 
-class Chores(TypedDict):
+class Chores(TaskResult):
     """Whether a playbook of the collection has to run the role node on a host."""
 
     has_chores: bool
@@ -45,8 +53,8 @@ class ActionModule(StepAction):
         "strict": {"type": "bool", "default": False},
     }
 
-    def run_step(self) -> Arguments:
-        steps: dict[str, Callable[[], Arguments]] = {
+    def run_step(self) -> TaskResult:
+        steps: dict[str, Callable[[], TaskResult]] = {
             "chores": self._find_chores,
             "member": self._find_members,
             "read": self._read_host,
@@ -83,7 +91,7 @@ class ActionModule(StepAction):
             return result
         return {**result, "node_members": hosts}
 
-    def _read_host(self) -> Arguments:
+    def _read_host(self) -> HostResult:
         facts = self.gather_missing_facts(prerequisites.FACTS)
         try:
             variables = prerequisites.resolve_node_variables(self)
@@ -96,7 +104,7 @@ class ActionModule(StepAction):
             node = prerequisites.read_node(self, variables, prerequisites.describe_play(self, names))
         except ValidationError as error:
             return {**facts, "errors": list_messages(error)}
-        return {**facts, **HostResult(node=node, errors=[], _ansible_no_log=self.is_hidden)}
+        return {**facts, "node": node, "errors": [], "_ansible_no_log": self.is_hidden}
 
     def _compute_values(self) -> ValuesResult:
         try:

@@ -18,7 +18,7 @@ from ..plugin_utils.variables.pacemaker import convert_configuration
 
 class ActionModule(ActionBase):
     def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> Result:
-        result: Result = super().run(tmp, task_vars)
+        result = dict(super().run(tmp, task_vars))
         try:
             configuration = convert_configuration(self._task.args.get("configuration"))
         except ValidationError as error:

@@ -107,6 +107,7 @@ def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> Reading:
 
 
 def _add_requested(run: Run, state: Reading, names: Mapping[str, Collection[str]]) -> None:
+    wanted = {name: entry["wanted"] for name, entry in state["record"].items() if entry.get("wanted")}
     if "host_names" in names:
         with ThreadPoolExecutor() as pool:
             state["resolved_names"] = dict(
@@ -129,7 +130,7 @@ def _add_requested(run: Run, state: Reading, names: Mapping[str, Collection[str]
         state["is_guarded"] = any(os.path.exists(f"{GUARD_DIR}/{name}") for name in ("pending", "undoing"))
     if "time" in names:
         state["time"] = _read_clock(run, find_daemon(state))
-        recorded = state["record"].get("time", {}).get("wanted", {}).get("servers", [])
+        recorded = wanted.get("time", {}).get("servers", [])
         # A lookup can take long, so those that are in use are looked up only if the clock has no source.
         servers = set(names.get("time_servers", ()))
         servers = servers.difference(recorded) if state["time"]["source"] else servers.union(recorded)
@@ -141,7 +142,7 @@ def _add_requested(run: Run, state: Reading, names: Mapping[str, Collection[str]
             "loaded": [name for name in names["watchdog"] if os.path.isdir(f"/sys/module/{name}")],
         }
     if "iscsi" in names or "disks" in names:
-        taken = state["record"].get("disks", {}).get("wanted", {}).get("names", {}).values()
+        taken = wanted.get("disks", {}).get("names", {}).values()
         state["iscsi"] = {"sessions": _read_iscsi(run, "session"), "records": _read_iscsi(run, "node")}
         state["disks"] = _read_disks(run, set(names.get("disks", ())) - set(taken))
         state["disk_names"] = [

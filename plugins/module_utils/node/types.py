@@ -7,7 +7,8 @@ from __future__ import annotations
 from typing import Optional, TypedDict
 
 from ..catalogue.finding import FindingData
-from ..pipeline.types import Cluster, CommonParams, CommonState, CommonValidation, Host
+from ..catalogue.reader import StateParts
+from ..pipeline.types import Cluster, CommonParams, CommonValidation, Host
 from .firewall_types import FirewallParams, FirewallWanted, Probe
 from .state_types import Link, Needs, Network, PlannedChange, Reading
 
@@ -102,7 +103,7 @@ class Params(PlainParams, IdentityParams, FirewallParams, NetworkParams, DiskPar
 # What is wanted of each prerequisite. An empty value means that it is undone.
 
 
-class State(CommonState, Reading):
+class State(StateParts, Reading):
     """The result of the module node_info, as the steps take it."""
 
 

@@ -18,7 +18,7 @@ Result = dict[str, Any]
 def run_hidden(action: ActionBase, module: str, arguments: Arguments, task_vars: Variables) -> Result:
     """Return the result of a module without its ``invocation``; a failure has a ``msg``. See ``hide_output``."""
     with hide_output(action):
-        result: Result = action._execute_module(module, module_args=dict(arguments), task_vars=task_vars)
+        result = dict(action._execute_module(module, module_args=dict(arguments), task_vars=task_vars))
     result.pop("invocation", None)
     if result.get("failed") and not result.get("msg"):
         reason = get_crash_reason(result.get("exception")) or "it gave no reason"

@@ -35,8 +35,7 @@ class NodeChecker:
         if result.get("failed"):
             message = " ".join(str(result[key]).strip() for key in ("msg", "module_stderr") if result.get(key))
             raise AnsibleActionFail(mask_secrets(message, self._secrets))
-        checked: Result = to_builtin(result)
-        return checked
+        return dict(to_builtin(result))
 
     def check_packages(self, requests: Iterable[PackageRequest], validation: CommonValidation) -> None:
         """Add the packages that cannot be installed to the validation, and the other requests to the granted ones."""

@@ -10,7 +10,7 @@ from typing import Optional
 from ...module_utils.node.gates import GATES
 from ...module_utils.pipeline.errors import group_by_message, raise_errors
 from ...module_utils.pipeline.inventory.members import check_all_present
-from ...module_utils.pipeline.types import AnyCluster, Cluster, Variables
+from ...module_utils.pipeline.types import AnyCluster, Cluster, CommonState, Variables
 from ...module_utils.pipeline.variables.addresses import strip_prefixes
 from ..variables.acceptance import check_accepted_names
 from ..variables.resolve import to_builtin
@@ -43,7 +43,7 @@ def raise_host_errors(results: Mapping[str, TaskResult]) -> None:
     raise_errors(group_by_message({host: to_builtin(result["errors"]) for host, result in results.items()}))
 
 
-def collect_cluster(action: StepAction, states: Optional[Mapping[str, Variables]] = None) -> AnyCluster:
+def collect_cluster(action: StepAction, states: Optional[Mapping[str, CommonState]] = None) -> AnyCluster:
     """Return the cluster with params and states. By default, the states are those that were read with the params.
 
     Raises ValidationError if a host has invalid variables, or if a member is missing without being declared absent.

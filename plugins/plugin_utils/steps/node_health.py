@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import contextlib
-from typing import TypedDict
 
 from ansible.errors import AnsibleError
 
@@ -17,11 +16,11 @@ from ...module_utils.pipeline.errors import format_list
 from ..runtime.output import print_section, print_warning
 from ..variables.resolve import to_builtin
 from .prerequisites import read_node_state
-from .results import HOST, NODE_STATE
+from .results import HOST, NODE_STATE, TaskResult
 from .step import StepAction
 
 
-class NodeHealth(TypedDict):
+class NodeHealth(TaskResult):
     """The verdict about all nodes."""
 
     error: str

@@ -18,7 +18,7 @@ from ...module_utils.pipeline.inventory.scopes import Membership
 from ...module_utils.pipeline.operations.verbs import VerbResult
 from ...module_utils.pipeline.planning.baseline import Baseline
 from ...module_utils.pipeline.rendered_files import RenderedFile
-from ...module_utils.pipeline.types import Arguments, CommonValidation, Variables
+from ...module_utils.pipeline.types import Arguments, CommonState, CommonValidation, Variables
 from ..runtime.ansible_internals import get_raw_variables
 
 _ResultT = TypeVar("_ResultT")
@@ -29,6 +29,8 @@ class TaskResult(TypedDict, total=False):
 
     skipped: bool
     changed: bool
+    failed: bool
+    msg: str
     #: why the step has no result; the plan shows the errors of all steps
     errors: list[str]
     ansible_facts: object
@@ -193,7 +195,6 @@ class HealthResult(TaskResult, total=False):
     """The health check, once."""
 
     verdict: Literal["healthy", "unhealthy", "inherited", "again"]
-    msg: str
     tries: int
     #: for the next reading, in seconds
     wait: float
@@ -232,18 +233,19 @@ class Registered(Generic[_ResultT]):
 
     def get(self, task_vars: Variables) -> _ResultT:
         """Return the result of this host; it is empty if the task has not succeeded."""
-        return cast("_ResultT", _keep_success(task_vars.get(self.name)))
+        result = task_vars.get(self.name)
+        return cast("_ResultT", result if _has_succeeded(result) else {})
 
     def collect(self, task_vars: Variables, hosts: Iterable[str]) -> dict[str, _ResultT]:
         """Return host -> result, for those hosts on which the task has succeeded."""
         hostvars = task_vars["hostvars"]
         # A result has no templates. Searching it for them takes long in a large cluster.
         results = {str(host): get_raw_variables(hostvars, host).get(self.name) for host in hosts if host in hostvars}
-        return {host: result for host, result in results.items() if _keep_success(result)}
+        return {host: result for host, result in results.items() if _has_succeeded(result)}
 
 
-def _keep_success(result: Optional[Variables]) -> Variables:
-    return result if result and not any(result.get(key) for key in ("failed", "skipped", "unreachable")) else {}
+def _has_succeeded(result: Optional[TaskResult]) -> bool:
+    return bool(result and not any(result.get(key) for key in ("failed", "skipped", "unreachable")))
 
 
 MEMBER = Registered[MemberResult]("__cluster_member")
@@ -259,7 +261,7 @@ PLAN = Registered[PlanResult]("__cluster_plan")
 #: the last task of a turn; see the filter cluster_failures
 TURN = Registered[TaskResult]("__cluster_turn_result")
 #: what SYSTEM_info and node_info return in a health check
-STATE = Registered[Variables]("__cluster_state")
+STATE = Registered[CommonState]("__cluster_state")
 NODE_STATE = Registered[node_types.State]("__cluster_node_state")
 CLIENT = Registered[ClientResult]("__cluster_client")
 HEALTH = Registered[HealthResult]("__cluster_health")

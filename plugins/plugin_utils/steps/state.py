@@ -52,5 +52,4 @@ def read_state(
 
 def read_common_expectations(action: StepAction) -> Arguments:
     """Return ``__SYSTEM_expected``: arguments of the module that are the same in all health checks of a run."""
-    expected: Arguments = action.read_variable(f"__{action.system.name}_expected", {})
-    return expected
+    return dict(action.read_variable(f"__{action.system.name}_expected", {}))

@@ -53,7 +53,10 @@ class Renderer:
         self._templar = templar
         self._role_variables = role_variables
         self._variables = {**task_vars, **mark_as_data(role_variables)}
-        self._search_path = list(dict.fromkeys([*map(str, search_path), *_list_user_directories(task_vars)]))
+        directories = _list_user_directories(
+            task_vars.get("playbook_dir"), task_vars.get("ansible_inventory_sources", ())
+        )
+        self._search_path = list(dict.fromkeys([*map(str, search_path), *directories]))
         #: what the user should know, although the files were rendered
         self.warnings: list[str] = []
         #: the values of the user's own secret variables that the role's variables and the templates use
@@ -119,13 +122,13 @@ def _read_source(path: str) -> str:
     return Path(path).read_text(encoding="utf-8", errors="replace")
 
 
-def _list_user_directories(task_vars: Variables) -> list[str]:
+def _list_user_directories(playbook_dir: str | None, inventories: Sequence[str]) -> list[str]:
     """Return the directories of the playbooks and the inventories on the command line.
 
     In a playbook of this collection, ``playbook_dir`` is not where the user's files are.
     """
-    paths = [*(get_command_option("args") or ()), *task_vars.get("ansible_inventory_sources", ())]
-    directories = [task_vars.get("playbook_dir")]
+    paths = [*(get_command_option("args") or ()), *inventories]
+    directories = [playbook_dir]
     for path in (os.path.abspath(path) for path in paths if os.path.exists(path)):
         directories += [path, os.path.dirname(path)] if os.path.isdir(path) else [os.path.dirname(path)]
     return [str(directory) for directory in directories if directory]

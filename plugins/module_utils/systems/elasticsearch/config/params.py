@@ -6,8 +6,10 @@ from __future__ import annotations
 
 import posixpath
 import re
+from collections.abc import Sequence
 from typing import Any, Optional
 
+from ....node.firewall_types import Opening
 from ....pipeline.errors import check_single_line, check_unique, raise_errors, suggest
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
@@ -51,7 +53,8 @@ def parse_params(host_input: HostInput) -> Params:
     errors += [f"elasticsearch_node_roles: {error}" for error in check_roles(variables["node_roles"], version)]
     raise_errors(errors)
     size, options = heap.split_heap(variables["heap"], variables["jvm_options"])
-    derived = {"objects": list_objects(variables), "open_ports": _list_open_ports(variables)}
+    open_ports = _list_open_ports(variables["firewall_openings"]) if variables.get("node_manage_firewall") else None
+    derived = {"objects": list_objects(variables), "open_ports": open_ports}
     tools = variables["__elasticsearch_distribution"]["tool_packages"][variables["install"]]
     return select_keys(Params, {**variables, **derived, "heap": size, "jvm_options": options, "tool_packages": tools})
 
@@ -65,11 +68,8 @@ def check_directory(path: str, unit_extra: str) -> list[str]:
     return []
 
 
-def _list_open_ports(variables: Variables) -> Optional[list[str]]:
-    """Return the ports that the role opens, or None if it does not manage the firewall."""
-    if not variables.get("node_manage_firewall"):
-        return None
-    return [port for opening in variables["firewall_openings"] for port in to_list(opening.get("port"))]
+def _list_open_ports(openings: Sequence[Opening]) -> list[str]:
+    return [port for opening in openings for port in to_list(opening.get("port"))]
 
 
 def _to_text(value: object) -> str:

@@ -6,10 +6,11 @@ from __future__ import annotations
 
 import base64
 import re
-from typing import Optional
+from collections.abc import Sequence
 
 from ....daemon.config.authkeys import parse_authkeys
 from ....host.files import FileEntry
+from ....node.firewall_types import Opening
 from ....pipeline.errors import raise_errors
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
@@ -46,6 +47,7 @@ def parse_params(host_input: HostInput) -> Params:
         errors="replace"
     )
     present_authkeys = "" if keep_config else present
+    opens_ports = variables.get("node_manage_firewall") or variables.get("opens_ports_for_first_start")
     derived = {
         "config_dir": config_dir,
         "node_name": variables["node_name"].lower(),
@@ -56,7 +58,7 @@ def parse_params(host_input: HostInput) -> Params:
             for group in variables["vip_groups"]
             for service in group["services"]
         ],
-        "open_ports": _list_open_ports(variables),
+        "open_ports": _list_open_ports(variables["firewall_openings"]) if opens_ports else None,
         "present_key": find_signing_secret(present_authkeys),
         "present_authkeys": present_authkeys,
         "secrets": _list_secrets(variables),
@@ -157,10 +159,8 @@ def _build_hook(directory: str, hook: dict[str, str], host_input: HostInput) -> 
     return {"path": path, "content": program, "is_base64": True, "mode": "0755"}
 
 
-def _list_open_ports(variables: Variables) -> Optional[list[str]]:
-    if not (variables.get("node_manage_firewall") or variables.get("opens_ports_for_first_start")):
-        return None
-    ports = [opening["port"] for opening in variables["firewall_openings"] if opening.get("protocol") == "udp"]
+def _list_open_ports(openings: Sequence[Opening]) -> list[str]:
+    ports = [opening["port"] for opening in openings if opening.get("protocol") == "udp"]
     return [str(port) for entry in ports for port in (entry if isinstance(entry, list) else [entry])]
 
 

@@ -7,13 +7,14 @@ from __future__ import annotations
 import base64
 import dataclasses
 import re
-from collections.abc import Iterator, Mapping
-from typing import Optional, Union
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Union
 
+from ....node.firewall_types import Opening
 from ....pipeline.errors import check_single_line, raise_errors, suggest
 from ....pipeline.inventory.members import check_members
 from ....pipeline.operations.vip_verbs import select_node_secrets
-from ....pipeline.types import HostInput, Variables, select_keys
+from ....pipeline.types import HostInput, select_keys
 from ..types import Params, VariableParams
 from .cib.elements import complete_unit_name, normalize_address, to_xml_value
 from .cib.group_agents import check_group_agents
@@ -79,13 +80,14 @@ def parse_params(host_input: HostInput) -> Params:
     request = host_input.request
     if request.verb == "uninstall":
         raise_errors(check_former_files(layout, host_input.read_node_file))
+    opens_ports = variables.get("node_manage_firewall") or variables.get("opens_ports_for_first_start")
     return {
         **params,
         "layout": layout,
         "configuration": configuration,
         "current_authkey": base64.b64encode(host_input.read_node_file(get_key_path(layout))).decode(),
         "rotates": list(select_node_secrets(request, _SECRETS)) if request.verb == "rotate" else [],
-        "open_ports": _list_open_ports(variables),
+        "open_ports": _list_open_ports(variables["firewall_openings"]) if opens_ports else None,
         "tolerates": _list_tolerated_findings(configuration),
         "expected_resources": _list_expected_resources(configuration),
     }
@@ -161,15 +163,13 @@ def _check_blanks(variable: str, value: object) -> Iterator[str]:
         yield f"{variable}: must not be empty, or start or end with a blank"
 
 
-def _list_open_ports(variables: Variables) -> Optional[dict[str, list[list[int]]]]:
-    """Return protocol -> the port ranges that the firewall opens, or None if the firewall is not managed.
+def _list_open_ports(openings: Sequence[Opening]) -> dict[str, list[list[int]]]:
+    """Return protocol -> the port ranges that the firewall opens.
 
     The check of the firewall's variables reports a malformed opening.
     """
-    if not (variables.get("node_manage_firewall") or variables.get("opens_ports_for_first_start")):
-        return None
     ranges: dict[str, list[list[int]]] = {}
-    for opening in variables["firewall_openings"]:
+    for opening in openings:
         for first, last in re.findall(r"(\d+)(?:[-:](\d+))?", str(opening.get("port"))):
             ranges.setdefault(opening.get("protocol", "tcp"), []).append([int(first), int(last or first)])
     return ranges

@@ -16,11 +16,10 @@ from ....catalogue.finding import Finding
 from ....pipeline.endings import refuse_endings
 from ....pipeline.errors import shorten_reasons
 from ....pipeline.plan import Plan, Step, Turn, add_packages
-from ....pipeline.types import Arguments
 from ..config.passwords import ADVISE_REVOKE, NO_PASSWORD
 from ..rules.spread import MAJORITY
 from ..rules.views import list_cluster_findings
-from ..types import Preparation, Preview, RedisCluster, State, TlsSwitch
+from ..types import Connection, Preparation, Preview, RedisCluster, State, TlsSwitch
 from . import refusals
 from .effects import describe_effects
 from .gates import (
@@ -178,7 +177,7 @@ def _describe_unhealthy_restart(*, is_forced: bool) -> Finding:
     return finding if is_forced else replace(finding, level="medium", refusal="never")
 
 
-def build_expected(cluster: RedisCluster) -> dict[str, Arguments]:
+def build_expected(cluster: RedisCluster) -> dict[str, Connection]:
     """Return ``Plan.expected``."""
     return {host: values["connection"] for host, values in cluster.values.items()}
 
