@@ -12,7 +12,7 @@
       ansible.builtin.include_tasks: ../lab/tasks/step.yml
       loop_control: {loop_var: step, label: "{{ step.name }}"}
       loop:
-        - name: Close the HTTP port in a chain that the role node does not check
+        - name: Close the HTTP port in a chain that the role does not check
           at: node2
           shell: nft 'table inet scenario { chain first { type filter hook prerouting priority 0; iifname != lo tcp dport 9200 drop; }; }'
         - name: Verify with the port closed

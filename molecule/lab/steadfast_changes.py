@@ -45,7 +45,7 @@ LANDMARKS = {
     "kernel setting": "/proc/sys/net/ipv4/ip_nonlocal_bind",
     "process": "colleague.service",
 }
-#: The own files of the role node, which has no footprint. The last one has the record for the uninstall.
+#: The own files of the settings and chores, which have no footprint. The last one has the record for the uninstall.
 _SHARED_PATHS = (
     "/etc/steadfast",
     "/etc/sysctl.d/99-z-steadfast-node.conf",

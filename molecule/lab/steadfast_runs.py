@@ -19,7 +19,6 @@ Drills = dict[str, dict[str, Any]]
 #: Roles that end check mode after their plan, in which each host says once whether it would change.
 PLANNING_ROLES = (
     "steadfast.ha.node",
-    "steadfast.ha.cluster",
     "steadfast.ha.elasticsearch",
     "steadfast.ha.heartbeat",
     "steadfast.ha.keepalived",

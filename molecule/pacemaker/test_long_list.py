@@ -95,7 +95,7 @@ def test_shared_settings_change_in_maintenance_mode(cluster: Cluster) -> None:
     tasks = list_changed_tasks(part.runs.behind("Check that the node has joined again", PLAY))
     for task in ("Stop corosync", "Start corosync and Pacemaker"):
         assert tasks.count(task) == 3, task
-    # The role node comes first, and records the new addresses.
+    # The settings come first, and record the new addresses.
     assert next(task for task in tasks if task != "Configure the node") == "Enable maintenance mode"
     assert tasks[-1] == "Disable maintenance mode"
 

@@ -12,7 +12,7 @@
       ansible.builtin.include_tasks: ../lab/tasks/step.yml
       loop_control: {loop_var: step, label: "{{ step.name }}"}
       loop:
-        - name: Close port 80 in a chain that the role node does not check
+        - name: Close port 80 in a chain that the role does not check
           at: lb2
           shell: >-
             nft 'add table inet scenario; add chain inet scenario first { type filter hook prerouting priority 0; };

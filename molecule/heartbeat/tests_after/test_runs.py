@@ -22,9 +22,9 @@ def test_a_change_goes_through_the_nodes_one_at_a_time(runs: Runs) -> None:
 
 def test_a_second_run_makes_only_the_requested_change(runs: Runs) -> None:
     tasks = ("Write ha.cf, haresources, authkeys and the unit", "Load the configuration into heartbeat")
-    expected = [(node, f"steadfast.ha.cluster : {task}") for node in ("node1", "node2") for task in tasks]
+    expected = [(node, f"steadfast.ha.heartbeat : {task}") for node in ("node1", "node2") for task in tasks]
     # Only a holder hands over. The node with the fewest groups comes first.
-    hand_over = "steadfast.ha.cluster : Hand all groups to another node"
+    hand_over = "steadfast.ha.heartbeat : Hand all groups to another node"
     assert sorted(
         change for change in runs.behind("Start watching: change", PLAY).changed if change[1] != hand_over
     ) == sorted(expected)
@@ -33,7 +33,7 @@ def test_a_second_run_makes_only_the_requested_change(runs: Runs) -> None:
 def test_a_reload_drains_no_node(runs: Runs) -> None:
     changed = runs.behind(WRONG_TEMPLATE, PLAY).changed
     tasks = ("Write ha.cf, haresources, authkeys and the unit", "Load the configuration into heartbeat")
-    assert set(changed) == {(node, f"steadfast.ha.cluster : {task}") for node in ("node1", "node2") for task in tasks}
+    assert set(changed) == {(node, f"steadfast.ha.heartbeat : {task}") for node in ("node1", "node2") for task in tasks}
 
 
 def test_a_wrong_template_changes_nothing(runs: Runs) -> None:

@@ -23,7 +23,7 @@ def test_a_change_goes_through_the_nodes_one_at_a_time_and_the_masters_last(runs
 
 def test_a_second_run_makes_only_the_requested_change(runs: Runs) -> None:
     tasks = ("Write keepalived.conf and the drop-in of the unit", "Load the configuration into keepalived")
-    expected = [(f"node{number}", f"steadfast.ha.cluster : {task}") for number in (1, 2, 3) for task in tasks]
+    expected = [(f"node{number}", f"steadfast.ha.keepalived : {task}") for number in (1, 2, 3) for task in tasks]
     assert sorted(runs.behind("Start watching: reload", PLAY).changed) == sorted(expected)
 
 

@@ -54,11 +54,11 @@ def test_a_wrong_variable_of_the_system_stops_the_prerequisites(play: Play) -> N
 )
 def test_variables_beside_a_role_are_checked_first(wrong: dict[str, object], play: Play, tmp_path: Path) -> None:
     skipped = {"role": "steadfast.ha.pacemaker", "vars": {"pacemaker_members": "{{ missing }}"}, "when": "1 > 2"}
-    roles = ["steadfast.ha.node", skipped, {"role": "steadfast.ha.heartbeat", "when": "2 > 1", **wrong}]
+    roles = [skipped, {"role": "steadfast.ha.heartbeat", "when": "2 > 1", **wrong}]
     (tmp_path / "site.yml").write_text(json.dumps([{"hosts": "node", "roles": roles}]))
     output = play(tmp_path / "site.yml", fails=True, node_aliases=["new"])
     assert "'soon'" in output
-    assert output.count("changed=0") == 4  # with localhost
+    assert output.count("changed=0") == 3
 
 
 def test_verify_finds_a_cable_and_a_setting(play: Play, lab: Lab, hosts: dict[str, Host]) -> None:

@@ -90,15 +90,20 @@ def test_one_play_sets_it_up(name: str, lab: Lab, hosts: dict[str, Host], client
         return {f"{machine}: {line}" for machine, output in outputs for line in output.splitlines()}
 
     bare = read_fingerprints()
-    assert "nonsense" in run(play, fails=True, **tutorial["wrong"])
+    # Without the role node, which would do its chores first.
+    alone = tmp_path / "alone.yml"
+    alone.write_text(json.dumps([{"hosts": "all", "gather_facts": True, "roles": [system]}]))
+    assert "nonsense" in run(alone, fails=True, **tutorial["wrong"])
     assert min(parse_change_counts(run(play, "--check", "--diff"))) > 0
     differing = sorted(read_fingerprints() ^ bare)
     assert not differing, "\n".join(differing)
 
     if "wrong_for_program" in tutorial:
         configuration = run_on_all(CONFIGURATION)
-        output = " ".join(run(play, fails=True, **tutorial["wrong_for_program"]).split())
-        assert re.search(rf"has done only this: [^.]*install {tutorial['installed']}\..*nonsense", output), output
+        # The playbook leaves the firewall to the system. In the play, the role node would set it first.
+        output = " ".join(run(system, fails=True, **tutorial["wrong_for_program"]).split())
+        steps = rf"[^.]*install {tutorial['installed']}(; \S+ install nftables)*"
+        assert re.search(rf"has done only this: {steps}\..*nonsense", output), output
         assert run_on_all(CONFIGURATION) == configuration
 
     run(play)

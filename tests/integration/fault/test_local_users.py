@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The firewall of the role node in a real kernel: what the users of a member can do with its ports."""
+"""The firewall of the roles in a real kernel: what the users of a member can do with its ports."""
 
 from __future__ import annotations
 
