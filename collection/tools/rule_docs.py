@@ -85,4 +85,5 @@ def render_page() -> str:
             lines += [f"From above: {', '.join(shared)}.", ""]
         lines += _format_rules([rule for rule in system.rules if id(rule) not in rules])
         lines += _format_gates([gate for gate in system.gates if id(gate) not in gates])
+    lines += ["## node", "", *_format_gates(_load("module_utils.node.gates").GATES)]
     return "\n".join(lines)

@@ -13,6 +13,7 @@ import role_docs
 import rule_docs
 
 ROOT = Path(__file__).resolve().parents[3]
+SYSTEMS = sorted(path.stem.removesuffix("_member") for path in ROOT.glob("plugins/action/*_member.py"))
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").rglob("*.md"))]
 LINK = re.compile(r"\]\((?!https?:)([^)#\s]+)(#[^)\s]+)?\)")
 
@@ -69,7 +70,7 @@ def test_each_difference_names_its_test(project: Path) -> None:
     assert [row[-1] for row in rows if row[-1].strip("`") not in tests] == []
 
 
-@pytest.mark.parametrize("role", ["mod_jk", *sorted(path.parts[-3] for path in ROOT.glob("roles/*/tasks/plan.yml"))])
+@pytest.mark.parametrize("role", ["mod_jk", "node", *SYSTEMS])
 def test_a_page_begins_with_ten_variables_of_its_role(role: str) -> None:
     [table] = role_docs.COMMON_VARIABLES.findall((ROOT / f"docs/systems/{role}.md").read_text(encoding="utf-8"))
     names = set(re.findall(r"(?m)^\| `(\w+)`", table))

@@ -17,7 +17,7 @@ FIXED = re.compile(
 EXCEPTIONS = {
     "cluster/tasks/remove_members.yml": "the mark of a stop has to be gone after a reboot",
     "pacemaker/tasks/services.yml": "the mark of a stop has to be gone after a reboot",
-    "pacemaker/tasks/prepare.yml": "the permit of the start guard has to be gone after a reboot",
+    "pacemaker/tasks/agents.yml": "the permit of the start guard has to be gone after a reboot",
     "pacemaker/templates/start-guard.conf.j2": "the guard is beside the fence agents",
     "elasticsearch/verbs/uninstall.py": "where dnf and systemd put a repository and a cache",
     "pacemaker/verbs/uninstall.py": "where the packages keep their state and logs",
@@ -27,6 +27,7 @@ EXCEPTIONS = {
     "elasticsearch/read/found.py": "the layout of the package",
     "elasticsearch/config/params.py": "names the default in a message",
     "heartbeat/change/scripts.py": "what ProtectHome= and PrivateTmp= hide",
+    "keepalived/rules/lvs.py": "a remedy names where the system has its kernel settings",
     "keepalived/config/calls.py": "a program of a package",
     "keepalived/config/runner/records.py": "the results have to be gone after a reboot",
     "keepalived/config/options.py": "default for drills, which run without the role",

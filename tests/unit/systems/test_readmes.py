@@ -11,7 +11,7 @@ from fnmatch import fnmatchcase
 import node_platforms
 import pytest
 from first_examples import SYSTEMS, make_facts, make_run
-from module_utils.node.prerequisites.table import VARIABLES
+from module_utils.node.scope import VARIABLES
 from pipeline_run import ROOT
 
 PARTS = ("units", "last_units", "paths", "secrets", "directories", "data", "users", "groups", "packages")
