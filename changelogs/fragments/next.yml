@@ -2,6 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+major_changes:
+  - >-
+    The role of each system works alone. Ports, kernel settings, names, clock, watchdog and SELinux are steps of its own plan, by the same ``node_*``
+    variables. A play that also lists ``steadfast.ha.node`` still works.
+  - The role ``node`` does the chores that you ask for, such as networks, disks and packages. The playbooks run it only on hosts where it has one.
+  - A run plans once, and loads only its own system. ``tasks/cluster.yml`` of each role shows it from top to bottom.
+  - The playbook ``site`` ends with one summary of all clusters.
+
 security_fixes:
   - heartbeat, keepalived, pacemaker - the owner of a script became root if a check or a ``cloud_address`` ran it by an interpreter or a wrapper, as in
     ``/bin/sh /opt/app/check.sh``. So did the owner of the interpreter in a ``#!`` line. One rule now judges the whole command. See ``SECURITY.md``.
@@ -40,6 +48,19 @@ bugfixes:
   - The refusal of a script that another user can change names the easy ways first. Give the check another user, or copy the script.
 
 breaking_changes:
+  - >-
+    A play that has the role of a system without ``steadfast.ha.node`` now gets the ports, kernel settings, names, clock, watchdog and SELinux settings of
+    that system, and those that your ``node_*`` variables ask for. Run it with ``--check --diff`` first. To keep the firewall yours, set
+    ``node_manage_firewall`` to ``false``.
+  - >-
+    node - the role no longer checks the systems that follow it. So a chore may be done before the plan of a system refuses, and ``--check`` says
+    "not checked" for what depends on a pending chore.
+  - node - the role no longer makes the settings of a system. A task of yours that needs them has to come after the role of that system.
+  - >-
+    node - ``node_members`` are now the host's own clusters in the inventory, whichever roles the play has. If you name a cluster's group only beside
+    its role, move that variable into the inventory, or set ``node_members``.
+  - The firewall closes for former members and ports at the end of the system's role, and no longer by a handler at the end of the play.
+  - node_info - the option ``wait`` and the result ``problems`` are gone. Use the playbook ``node_verify``.
   - heartbeat, keepalived, pacemaker - a run is refused while another user can change a script that root runs. Give it another user, or copy it.
   - heartbeat - the Python package in ``heartbeat.pyz`` is now ``module_utils.daemon``. Correct your scripts if they import it.
   - keepalived - ``arp_check`` with multicast needs ``keepalived_addresses`` for a member that is down. In your own template, add the peers to its line.

@@ -6,4 +6,4 @@
 - name: Deploy the web servers, one at a time
   hosts: lb
   serial: 1
-  roles: [web, steadfast.ha.node, steadfast.ha.keepalived]
+  roles: [web, steadfast.ha.keepalived]

@@ -10,15 +10,11 @@
 # No serial: the role needs all members for a change, and changes one at a time by itself.
 - name: Set up the VIPs of both pairs
   hosts: lb
-  roles: [steadfast.ha.node, steadfast.ha.keepalived]
+  roles: [steadfast.ha.keepalived]
 
 - name: Set up the cache
   hosts: cache
   tasks:
-    - name: Prepare the machines
-      ansible.builtin.import_role:
-        name: steadfast.ha.node
-
     - name: Set up Redis
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster

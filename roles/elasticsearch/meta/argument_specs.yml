@@ -331,7 +331,7 @@ argument_specs:
         default:
           vm.max_map_count: 1048576
           vm.swappiness: 1
-        description: Kernel settings, which the role C(node) applies. Empty for none.
+        description: Kernel settings. Empty for none.
       elasticsearch_memory_lock_enabled:
         type: bool
         default: false
@@ -425,7 +425,7 @@ argument_specs:
             port:
               - '{{ elasticsearch_http_port }}'
             from: '{{ elasticsearch_members + elasticsearch_client_sources }}'
-        description: The ports that the role C(node) opens for this role. Not meant to be changed.
+        description: The ports that the role opens in the firewall. Not meant to be changed.
   verify:
     short_description: Check that the cluster is healthy
     description: The playbook C(steadfast.ha.elasticsearch_verify) calls it.

@@ -608,7 +608,7 @@ argument_specs:
             port: "{{ heartbeat_udpport }}"
             from: "{{ heartbeat_members }}"
         elements: dict
-        description: The ports that the role C(node) opens for this role. Not meant to be changed.
+        description: The ports that the role opens in the firewall. Not meant to be changed.
   verify:
     short_description: Check that the cluster is healthy
     description:

@@ -714,7 +714,7 @@ argument_specs:
       keepalived_firewall_openings:
         type: list
         elements: dict
-        description: The ports that the role C(node) opens for this role. Not meant to be changed.
+        description: The ports that the role opens in the firewall. Not meant to be changed.
   verify:
     short_description: Check that the group is healthy
     description:

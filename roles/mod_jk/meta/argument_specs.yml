@@ -45,7 +45,7 @@ argument_specs:
         default: []
         description:
           - Addresses from which this balancer speaks to Tomcat, to which the firewalls of the workers open AJP. Set it per host.
-          - By default those that the role C(node) uses, C(node_firewall_addresses) or else C(node_addresses) and the primary address of
+          - By default those that the firewall uses, C(node_firewall_addresses) or else C(node_addresses) and the primary address of
             each interface.
       mod_jk_secret:
         type: str

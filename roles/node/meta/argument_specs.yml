@@ -4,11 +4,10 @@
 
 argument_specs:
   main:
-    short_description: Prepare hosts to be nodes of one cluster
+    short_description: Do the chores of a machine, such as networks, disks and packages
     description:
-      - Gives each host the name that the cluster knows it by, lets all of them find each other without DNS, and opens the firewall for
-        what runs between them.
-      - System roles declare their ports, e.g. C(heartbeat_firewall_openings); this role opens them.
+      - Sets up networks, disks, host name, SSH trust, packages, services and the hours of updates, as far as the variables ask for them.
+      - The variables for firewall, kernel, names, clock, watchdog and SELinux also work with the role of a system alone.
       - The entry point C(variables) lists the variables.
   # Under main, Ansible would check them before the role's first task. See docs/decisions.md.
   variables:
@@ -20,8 +19,8 @@ argument_specs:
         elements: str
         default: "{{ __cluster_member.node_members | default(ansible_play_hosts_all) }}"
         description:
-          - Inventory names of all nodes of the cluster. By default the members of this host's clusters, for the systems of the play.
-          - In a play without a system, those of its clusters in the inventory. If it has none, the hosts of the play.
+          - Inventory names of all nodes of the cluster. By default the members of this host's clusters in the inventory.
+          - A host in no cluster is alone. If no host of the play is in a cluster, the default is the hosts of the play.
       node_name:
         type: str
         default: "{{ inventory_hostname }}"

@@ -1171,7 +1171,7 @@ argument_specs:
       pacemaker_firewall_openings:
         type: list
         elements: dict
-        description: The ports that the role C(node) opens for this role.
+        description: The ports that the role opens in the firewall.
   verify:
     short_description: Check that the cluster is healthy
     description:

@@ -426,7 +426,7 @@ argument_specs:
              + ([{'name': 'redis bus', 'protocol': 'tcp', 'from': redis_cluster_members,
                   'port': redis_cluster_instances | map(attribute='port') | map('int') | product([10000]) | map('sum') | list}]
                 if redis_cluster_mode == 'cluster' else []) }}
-        description: The ports that the role C(node) opens for this role. Not meant to be changed.
+        description: The ports that the role opens in the firewall. Not meant to be changed.
   verify:
     short_description: Check that the cluster is healthy
     description:

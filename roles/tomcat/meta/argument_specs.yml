@@ -400,7 +400,7 @@ argument_specs:
         type: list
         elements: dict
         description: >-
-          The ports that the role C(node) opens: AJP to the balancers, and the ports of the cluster to the other Tomcat hosts.
+          The ports that the role opens: AJP to the balancers, and the ports of the cluster to the other Tomcat hosts.
   verify:
     short_description: Check the health of Tomcats and balancers
     description:
