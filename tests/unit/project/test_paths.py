@@ -47,7 +47,7 @@ EXCEPTIONS = {
     "redis_cluster/read/former.py": "what PrivateTmp= hides",
     "redis_cluster/config/params.py": "systemd puts RuntimeDirectory= below /run",
     "redis_cluster/adopt/variables.py": "the default of redis_cluster_binary",
-    "redis_cluster/change/instance/check.py": "systemd puts RuntimeDirectory= and LogsDirectory= below /run and /var/log",
+    "redis_cluster/change/instance/check.py": "systemd puts RuntimeDirectory= in /run, LogsDirectory= in /var/log",
     "redis_cluster/templates/steadfast-redis@.service.j2": "systemd puts RuntimeDirectory= below /run",
     "redis_cluster/templates/steadfast-redis-watch@.service.j2": "the Python of the start guard",
 }
