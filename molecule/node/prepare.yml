@@ -21,7 +21,7 @@
     - name: Take a fingerprint of the machine
       ansible.builtin.shell: &read |
         ip -4 -brief address; uname -n; cat /etc/hosts /proc/sys/net/core/somaxconn
-        nft list tables | grep steadfast; grep -rsF {{ node_time_servers[0] }} /etc/chrony || true
+        nft list tables | grep steadfast; command -v chronyc || true
       changed_when: false
       register: before
   tasks:
@@ -45,7 +45,7 @@
       register: playbook_run
       failed_when: >-
         (playbook_run.stdout ~ playbook_run.stderr).split() | join(' ')
-        is not search('has done only this.( [a-z]+. install keepalived[;.])+( [a-z]+. install [a-z, ]+[;.])* - .*nonsense')
+        is not search('has done only this.( [a-z]+. install keepalived[;.])+ - .*nonsense')
 
     - name: Fail if the machine has changed
       ansible.builtin.shell: *read

@@ -102,8 +102,7 @@ def test_one_play_sets_it_up(name: str, lab: Lab, hosts: dict[str, Host], client
         configuration = run_on_all(CONFIGURATION)
         # The playbook leaves the firewall to the system. In the play, the role node would set it first.
         output = " ".join(run(system, fails=True, **tutorial["wrong_for_program"]).split())
-        steps = rf"[^.]*install {tutorial['installed']}(; \S+ install nftables)*"
-        assert re.search(rf"has done only this: {steps}\..*nonsense", output), output
+        assert re.search(rf"has done only this: [^.]*install {tutorial['installed']}\..*nonsense", output), output
         assert run_on_all(CONFIGURATION) == configuration
 
     run(play)

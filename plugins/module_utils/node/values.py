@@ -149,17 +149,20 @@ def _list_declared_addresses(params: Params) -> list[str]:
     return _list_ips(params["networks"]) + ([cluster_address] if cluster_address else [])
 
 
-def _list_sources(cluster: NodeCluster, host: str) -> list[str]:
-    """Return the addresses that a node's packets come from. The list is the same before and after a network change."""
+def _list_addresses(cluster: NodeCluster, host: str, more: Iterable[str] = ()) -> list[str]:
+    """Return the addresses of a node. The list is the same before and after a network change."""
     declared = _list_declared_addresses(cluster.params[host])
     earlier = _list_ips(get_recorded(cluster.states[host]).get("network", {}).get("networks", []))
-    needs = {**get_recorded(cluster.states[host]).get("needs", {}), **cluster.params[host]["needs"]}
-    needs = {system: entry for system, entry in needs.items() if system not in cluster.params[host]["ignored_systems"]}
-    candidates = [
-        *cluster.params[host]["firewall_addresses"],
-        *(ip for system in sorted(needs) for ip in needs[system].get("addresses", ())),
-    ]
+    candidates = [*cluster.params[host]["firewall_addresses"], *more]
     return list(dict.fromkeys([address for address in candidates if address not in declared + earlier] + declared))
+
+
+def _list_sources(cluster: NodeCluster, host: str) -> list[str]:
+    """Return the addresses that the packets of a node and of its systems come from."""
+    params = cluster.params[host]
+    needs = {**get_recorded(cluster.states[host]).get("needs", {}), **params["needs"]}
+    systems = sorted(set(needs).difference(params["ignored_systems"]))
+    return _list_addresses(cluster, host, [ip for system in systems for ip in needs[system].get("addresses", ())])
 
 
 def _list_related(cluster: NodeCluster, host: str) -> list[str]:
@@ -200,7 +203,8 @@ def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:
         trust.Identity(
             member=name,
             names=[*hosts.list_names(peer), *peer["addresses"], *_list_declared_addresses(peer)],
-            sources=_list_sources(cluster, name),
+            # Not those of its systems: on a first run, they are known only after this role.
+            sources=_list_addresses(cluster, name),
             key=cluster.states[name]["files"].get(layout.KEY, ""),
             host_key=cluster.states[name]["files"].get(layout.HOST_KEY, ""),
         )

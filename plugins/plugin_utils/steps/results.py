@@ -174,7 +174,7 @@ class PlanResult(TaskResult, total=False):
     footprints: Mapping[str, object]
     #: the steps that this run has printed
     shown: list[str]
-    #: packages, install or settings -> the steps that the run will have done when that part ends
+    #: packages, install, tools or settings -> the steps that the run will have done when that part ends
     done_after: dict[str, list[str]]
     #: the headline of a failure before the first daemon is changed
     changes_so_far: str

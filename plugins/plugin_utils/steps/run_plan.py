@@ -39,11 +39,7 @@ class RunPlan:
         self._settings = settings
         self._history = history
         plan = decision.plan
-        self._package_steps = [*plan.package_steps, *settings.plan.install_steps]
-        self.install_steps = [
-            *self._package_steps,
-            *(step for step in plan.install_steps if step not in plan.package_steps),
-        ]
+        self.install_steps = [*plan.install_steps, *settings.plan.install_steps]
         self._prepares = bool(settings.plan.steps or settings.details["checks_health"])
         self._changes = bool(plan.changes or settings.last_steps)
         self._has_work = bool(self.install_steps or self._prepares or self._changes)
@@ -106,7 +102,12 @@ class RunPlan:
             is_pending = any(validation["is_pending"] for validation in validations)
             would_change = self._has_work or is_pending or self._settings.chores
             return {**result, "has_steps": is_pending, "checks": is_configuring and must_fail and not would_change}
-        parts = {"packages": self._package_steps, "install": self.install_steps, "settings": self._settings.plan.steps}
+        parts = {
+            "packages": plan.package_steps,
+            "install": plan.install_steps,
+            "tools": self._settings.plan.install_steps,
+            "settings": self._settings.plan.steps,
+        }
         footprints = list_footprints(action, self._cluster) if is_busy else {}
         has_steps = bool(self.install_steps) or (is_configuring and self._has_work)
         return {
@@ -115,9 +116,9 @@ class RunPlan:
             "has_steps": has_steps and footprints != self._history.last_plan.get("footprints"),
             "footprints": footprints,
             "node": self._settings.details,
-            "installs": bool(self.install_steps),
-            "retests_after_packages": bool(self._package_steps),
-            "prepares": is_configuring and self._prepares,
+            "installs": bool(plan.install_steps),
+            "retests_after_packages": bool(plan.package_steps),
+            "prepares": self._settings.details["installs"] or (is_configuring and self._prepares),
             "retests_after_settings": has_postponed_checks
             or plan.awaits_settings
             or "hosts" in self._settings.details["pending"],

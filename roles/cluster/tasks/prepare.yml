@@ -2,15 +2,29 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Set names, firewall, clock, kernel, watchdog and SELinux, as far as the plan names them
-  ansible.builtin.import_tasks: ../../cluster/tasks/configure_node.yml
+- name: Install what the settings need, such as nftables or chrony
+  when: __cluster_plan.node.installs
+  block:
+    - name: Install the packages for the settings
+      ansible.builtin.include_tasks: ../../cluster/tasks/install_for_node.yml
 
-- name: Check that these settings are in force
-  ansible.builtin.include_tasks: ../../cluster/tasks/check_node.yml
-  when: __cluster_plan.node.checks_health
+    - name: Read the nodes again, because a package can bring files that the settings change
+      ansible.builtin.include_tasks: ../../cluster/tasks/make_plan.yml
+      vars:
+        cluster_done: tools
 
-- name: Repeat the checks that had to wait for names or ports
-  ansible.builtin.include_tasks: ../../cluster/tasks/make_plan.yml
-  vars:
-    cluster_done: settings
-  when: __cluster_plan.retests_after_settings
+- name: Make the settings, unless the tag config is left out
+  when: __cluster_plan.prepares
+  block:
+    - name: Set names, firewall, clock, kernel, watchdog and SELinux, as far as the plan names them
+      ansible.builtin.import_tasks: ../../cluster/tasks/configure_node.yml
+
+    - name: Check that these settings are in force
+      ansible.builtin.include_tasks: ../../cluster/tasks/check_node.yml
+      when: __cluster_plan.node.checks_health
+
+    - name: Repeat the checks that had to wait for names or ports
+      ansible.builtin.include_tasks: ../../cluster/tasks/make_plan.yml
+      vars:
+        cluster_done: settings
+      when: __cluster_plan.retests_after_settings

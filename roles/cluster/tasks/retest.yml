@@ -3,10 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # After the packages of a system. Only the installed program can test its files. That can still refuse, or add steps.
-- name: Install the packages that the ports and settings need
-  ansible.builtin.include_tasks: ../../cluster/tasks/install_for_node.yml
-  when: __cluster_plan.node.installs
-
 - name: Test the new files with the installed packages
   ansible.builtin.import_tasks: ../../cluster/tasks/make_plan.yml
   vars:

@@ -2,10 +2,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Test the new files again
-  ansible.builtin.include_tasks: ../../cluster/tasks/retest.yml
-  when: __cluster_plan.retests_after_packages
-
 - name: Install user, directories, Java, downloads and certificates
   when: inventory_hostname in __cluster_plan.details.installing
   block:

@@ -14,7 +14,7 @@
   when: __cluster_plan.details.migration == 'forward'
   block:
     - name: Install the user, the support files and the tools
-      ansible.builtin.import_tasks: "{{ role_path }}/tasks/support_files.yml"
+      ansible.builtin.import_tasks: "{{ role_path }}/tasks/install.yml"
 
     - name: Write the daemon and its files
       ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"

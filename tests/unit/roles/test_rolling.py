@@ -38,16 +38,16 @@ def run_rolling_change(
     hosts = {host: {"ansible_connection": "local"} for host in sorted(ORDER)}
     hosts["lost"] = {"ansible_host": "127.0.0.1", "ansible_port": "1"}
     (directory / "hosts.json").write_text(json.dumps({"all": {"hosts": hosts}}))
-    tasks = [{"include_role": {"name": "steadfast.ha.cluster", "tasks_from": "rolling"}}, {"debug": {"msg": "after {{ inventory_hostname }}"}}]
+    tasks = [
+        {"include_role": {"name": "steadfast.ha.cluster", "tasks_from": "rolling"}},
+        {"debug": {"msg": "after {{ inventory_hostname }}"}},
+    ]
     if is_rescued:
         # As in a system that gives a node its previous files back.
         (directory / "second.yml").write_text(json.dumps([{"block": TASKS["second"], "any_errors_fatal": False}]))
         tasks = [{"block": tasks, "rescue": [{"debug": {"msg": "after the rescue of {{ inventory_hostname }}"}}]}]
     (directory / "play.json").write_text(json.dumps([{"hosts": "!lost", "gather_facts": False, "tasks": tasks}]))
-    turns = [
-        {"name": host, "hosts": {host: {"word": host.upper()}}, "kind": ""}
-        for host in (*ORDER, *again.split())
-    ]
+    turns = [{"name": host, "hosts": {host: {"word": host.upper()}}, "kind": ""} for host in (*ORDER, *again.split())]
     variables = {
         "__cluster_plan": {"turns": turns}, "cluster_turn_file": str(directory / "turn.yml"),
         "failing": failing, "losing": losing,

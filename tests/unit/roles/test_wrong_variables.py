@@ -10,7 +10,6 @@ import pytest
 from stand_in_clusters import build_cluster, run_plays
 
 
-
 @pytest.mark.parametrize(
     ("system", "name", "value", "error"),
     [

@@ -64,7 +64,7 @@ def _list_steps(host: str, state: UninstallState) -> list[Step]:
         ("restore files", removal["restored"], "nothing"),
         ("DELETE data", removal["deleted_data"], "the data is lost"),
         ("remove accounts", accounts, "nothing"),
-        ("undo the role node", state["node_steps"], "nothing"),
+        ("undo its ports and settings", state["node_steps"], "nothing"),
         ("run with the former files", removal["resumed"], "the former service"),
     ]
     steps = [Step(host, action, ", ".join(names), clients) for action, names, clients in rows if names]
