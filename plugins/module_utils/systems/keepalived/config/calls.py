@@ -9,10 +9,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from urllib.parse import unquote
 
-from ....pipeline.variables.cloud_address import CloudAddress
-from ....pipeline.variables.health_checks import HealthCheck, build_command
-from ..types import RoleParams, ScriptValues, VrrpValues
-from .header import hash_text
 from .parser import Document, Statement, find_all, get_value, merge_blocks, split_command, walk_statements
 from .runner.records import RESULTS_DIR
 
