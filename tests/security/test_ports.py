@@ -65,7 +65,7 @@ def connect(example: Example, node: str, port: int, version: int = 4) -> str:
 
 
 def list_warnings(output: str) -> set[str]:
-    return RULES.intersection(re.findall(r"\[(?:high|medium): ([\w-]+)", output))
+    return RULES.intersection(re.findall(r"\[(?:high|medium|advice):\s+([\w-]+)", output.replace("-\n", "-")))
 
 
 def list_ports(example: Example, node: str) -> Iterator[str]:
@@ -156,11 +156,12 @@ def test_a_new_cluster_has_its_bus_closed_until_the_uninstall(redis: Example) ->
 
 def test_an_open_cluster_stays_open_and_is_reported_until_it_is_closed(redis: Example) -> None:
     assert list_warnings(run_verb(redis, "", fails=True, node_manage_firewall=False, **TWO_HOSTS)) == {"bus-open"}
-    # The example's own variables outrank those of a single run.
-    variables = redis.directory / "variables.yml"
-    variables.write_text(json.dumps({**redis.variables, "ha_accept": ["masters-on-one-machine", "bus-open"]}))
+    # Only the first run accepts it. The example's own variables outrank those of a single run.
+    path = redis.directory / "variables.yml"
+    variables = path.read_text()
+    path.write_text(json.dumps({**redis.variables, "ha_accept": ["masters-on-one-machine", "bus-open"]}))
     run_verb(redis, "", node_manage_firewall=False, **TWO_HOSTS)
-    variables.write_text(json.dumps(redis.variables))
+    path.write_text(variables)
     assert list_warnings(run_verb(redis, "")) == {"bus-open"}
     assert {connect(redis, node, 17000) for node in redis.nodes} == {"connected"}
     assert "tcp/17001" in run_checkup(redis)["bus-open"]
@@ -180,7 +181,7 @@ def test_the_bus_is_closed_even_if_firewalld_or_ufw_opens_it(redis: Example) -> 
     shell(redis, "db1", "firewall-cmd --permanent --add-port=17000/tcp && firewall-cmd --reload")
     shell(redis, "db2", "ufw allow 17000/tcp")
     refusal = run_verb(redis, "", "--check", fails=True, node_manage_firewall=False)
-    assert "db1, db2: tcp/17000 asks for no login, and the firewall lets any host in." in " ".join(refusal.split())
+    assert "db1, db2: tcp/17000 asks for no login, and the firewall lets any host in." in refusal
 
     assert list_warnings(run_verb(redis, "")) == set()
     shell(redis, "db1", "firewall-cmd --complete-reload")
