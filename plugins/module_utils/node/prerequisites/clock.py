@@ -102,6 +102,8 @@ def describe_status(wanted: TimeWanted, state: State) -> Observation:
 
 def compare_clocks(states: Mapping[str, State]) -> list[str]:
     """Return a problem if two clocks certainly differ, however long the nodes took to answer."""
+    if len(states) < 2:
+        return []
     least_ahead = {host: state["now"] - state["read_between"][1] for host, state in states.items()}
     most_ahead = {host: state["now"] - state["read_between"][0] for host, state in states.items()}
     fast = max(states, key=least_ahead.__getitem__)
