@@ -13,6 +13,7 @@ from ansible.errors import AnsibleError
 
 from ..module_utils.node import scope
 from ..module_utils.node.layout import RECORD
+from ..module_utils.node.types import State
 from ..module_utils.node.values import compute_values
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.inventory.clusters import ROLES, list_members
@@ -53,8 +54,8 @@ class ActionModule(StepAction):
         "strict": {"type": "bool", "default": False},
     }
 
-    def run_step(self) -> TaskResult:
-        steps: dict[str, Callable[[], TaskResult]] = {
+    def run_step(self) -> TaskResult | State:
+        steps: dict[str, Callable[[], TaskResult | State]] = {
             "chores": self._find_chores,
             "member": self._find_members,
             "read": self._read_host,

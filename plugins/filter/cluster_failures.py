@@ -7,8 +7,6 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Mapping
 from typing import TypedDict
 
-from ..plugin_utils.steps.results import TURN
-
 DOCUMENTATION = r"""
 name: cluster_failures
 short_description: List why hosts have not finished their part of a change
@@ -67,7 +65,7 @@ def list_failures(
     def find_reason(host: str) -> str:
         if host not in play_hosts:
             return f"because {host} is unreachable or has failed"
-        result = hostvars[host].get(TURN.name)
+        result = hostvars[host].get("__cluster_turn_result")
         reason = isinstance(result, Mapping) and (result.get("failure") or result.get("msg"))
         # Since ansible-core 2.19, a module that has crashed has no msg.
         if not reason and isinstance(result, Mapping) and "failed_when_suppressed_exception" in result:

@@ -10,9 +10,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING
 
-from ..plugin_utils.steps.results import HOST
-
 if TYPE_CHECKING:
+    from ..module_utils.pipeline.types import Variables
     from ..module_utils.systems.tomcat.config.catalina.types import Attributes, InstanceEntry
     from ..module_utils.systems.tomcat.types import Params
     from ..plugin_utils.steps.results import HostResult
@@ -61,7 +60,7 @@ def tomcat_discovery(
 ) -> dict[str, bool | list[str]]:
     """Return how tomcat_info has to read a cluster that the roles have not built; empty if the variables count."""
     # A host whose variables are invalid has no params and no state.
-    states = [hostvars[host][HOST.name].get("state", {}) for host in hosts]
+    states: list[Variables] = [hostvars[host]["__cluster_host"].get("state", {}) for host in hosts]
     has_members = not params or params["tomcats"] or params["balancers"]
     if has_members and not all(state.get("is_discovered") for state in states):
         return {}

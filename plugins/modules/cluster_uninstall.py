@@ -96,11 +96,7 @@ def list_node_changes(uninstall: Uninstall) -> list[PlannedChange]:
     """Return what is undone of the role node."""
     footprints = {name: entry.footprint for name, entry in uninstall.record.systems.items()}
     footprint = footprints.pop(uninstall.system, None)
-    return (
-        plan_undo(State(**node_state.read_state(uninstall.run, {})), uninstall.system, footprint, footprints)
-        if footprint
-        else []
-    )
+    return plan_undo(_read_prerequisites(uninstall.run), uninstall.system, footprint, footprints) if footprint else []
 
 
 def read_state(uninstall: Uninstall, declared: Footprint) -> UninstallState:
@@ -130,6 +126,11 @@ def remove_system(uninstall: Uninstall) -> None:
     for directory in DIRECTORIES:
         remove_if_empty(directory)
     apply.finish_uninstall(uninstall)
+
+
+def _read_prerequisites(run: Run) -> State:
+    # It lacks only optional keys, whose types would enlarge the module node_info.
+    return State(**node_state.read_state(run, {}))  # type: ignore[typeddict-item]
 
 
 def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_data: bool) -> UninstallState | StepResult:

@@ -19,7 +19,6 @@ from ...module_utils.pipeline.operations.drill import DrillQuery
 from ...module_utils.pipeline.planning.assessment import collect_facts
 from ...module_utils.pipeline.planning.policy import judge_health
 from ...module_utils.pipeline.system import AnySystem
-from ...module_utils.pipeline.types import CommonState
 from ...module_utils.pipeline.variables.clients import parse_client_ports
 from ..systems import SYSTEMS
 
@@ -27,7 +26,7 @@ from ..systems import SYSTEMS
 def assess_layers(
     settings: Settings,
     get_variable: Callable[[str, str], Any],
-    states: Mapping[str, Mapping[str, CommonState]],
+    states: Mapping[str, Any],
     facts: Mapping[str, NodeFacts],
 ) -> Assessment:
     """Judge a cluster, or both of a stack. ``states``: node -> system -> state."""

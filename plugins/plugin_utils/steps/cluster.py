@@ -69,11 +69,11 @@ def collect_cluster(action: StepAction, states: Optional[Mapping[str, CommonStat
     return Cluster(members, params, states, variables=variables, request=action.request)
 
 
-def read_inventory(action: StepAction, excluded: Collection[str]) -> dict[str, Variables]:
+def read_inventory(action: StepAction, excluded: Collection[str]) -> Mapping[str, Variables]:
     """Return ``Cluster.inventory``: the system's variables of all hosts except those ``excluded``."""
     hostvars = action.task_vars["hostvars"]
     prefix = f"{action.system.name}_"
-    inventory: dict[str, Variables] = {}
+    inventory = {}
     for host in hostvars:
         if host in excluded:
             continue

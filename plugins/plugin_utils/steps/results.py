@@ -258,8 +258,6 @@ OTHER_HOSTS = Registered[Variables]("__cluster_other_hosts")
 VALUES = Registered[ValuesResult]("__cluster_values")
 FILES = Registered[FilesResult]("__cluster_files")
 PLAN = Registered[PlanResult]("__cluster_plan")
-#: the last task of a turn; see the filter cluster_failures
-TURN = Registered[TaskResult]("__cluster_turn_result")
 #: what SYSTEM_info and node_info return in a health check
 STATE = Registered[CommonState]("__cluster_state")
 NODE_STATE = Registered[node_types.State]("__cluster_node_state")

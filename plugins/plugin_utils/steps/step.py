@@ -23,7 +23,7 @@ from ..runtime.ansible_internals import add_facts, list_extra_names
 from ..runtime.no_log import Result, run_hidden
 from ..variables.request import read_request
 from ..variables.resolve import to_builtin
-from .results import MEMBER, Stage, TaskResult
+from .results import MEMBER, HostResult, Stage
 
 TAGS = ("install", "config", "verify")
 #: The steps that a verb can leave out, in their order.
@@ -138,7 +138,7 @@ class StepAction(ActionBase):
         """Run a module on the node. Its arguments may contain secrets."""
         return run_hidden(self, name, arguments, self.own_vars)
 
-    def gather_missing_facts(self, subsets: Sequence[str]) -> TaskResult:
+    def gather_missing_facts(self, subsets: Sequence[str]) -> HostResult:
         """Gather the facts that the defaults use, unless the play has done so. Return them for the result."""
         if all(_FACT_OF_SUBSET[subset] in self.task_vars["ansible_facts"] for subset in subsets):
             return {}

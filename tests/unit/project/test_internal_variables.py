@@ -34,7 +34,8 @@ def test_one_file_knows_where_the_steps_register_their_results(project: Path) ->
     uses = [
         f"{path.relative_to(project)}: {name}"
         for path in project.glob("plugins/**/*.py")
-        if path != project / RESULTS
+        # A filter cannot import that file: it would bring all steps into each template.
+        if path != project / RESULTS and path.parent.name != "filter"
         for name in re.findall(r"""['"](__cluster_\w+)['"]""", path.read_text(encoding="utf-8"))
         if name in registered
     ]

@@ -26,11 +26,13 @@ def load_yaml(path: Path) -> Any:
 
 def walk(data: Any) -> Iterator[tuple[str, Any]]:
     """Yield each key, without its collection, and its value."""
-    for key, value in data.items() if isinstance(data, dict) else ():
-        yield key.removeprefix("ansible.builtin."), value
-        yield from walk(value)
-    for entry in data if isinstance(data, list) else ():
-        yield from walk(entry)
+    if isinstance(data, dict):
+        for key, value in data.items():
+            yield key.removeprefix("ansible.builtin."), value
+            yield from walk(value)
+    elif isinstance(data, list):
+        for entry in data:
+            yield from walk(entry)
 
 
 def list_choices(target: str) -> list[str]:

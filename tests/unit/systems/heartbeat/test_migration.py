@@ -112,7 +112,7 @@ def test_an_interrupted_run_goes_on(pair: Pair, first: View, second: View, forwa
 
 
 def test_a_node_is_drained_before_its_daemon_is_replaced(pair: Pair) -> None:
-    turn = ["migrate_drain", "support_files", "write", "load", "migrate_wait"]
+    turn = ["migrate_drain", "install", "write", "load", "migrate_wait"]
     assert list_turn_tasks("heartbeat", pair.plan()) == [turn, turn]
 
 

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import re
+from role_tasks import list_install_tasks, list_tasks, list_turn_tasks
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -19,7 +20,6 @@ from module_utils.systems.heartbeat.read import state
 from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
 from module_utils.systems.heartbeat.system import HEARTBEAT
 from pipeline_run import consent, list_messages
-from role_tasks import list_install_tasks, list_tasks, list_turn_tasks
 
 RESTART = {"action": "restart", "reasons": ["x"]}
 
@@ -93,8 +93,8 @@ def test_new_nodes_start_together() -> None:
     pair.states = {name: pair.make_idle(name) for name in pair.members}
     pair.validations = {name: {"action": "start", "missing": ["user x"]} for name in pair.members}
     assert [step[1] for step in pair.list_steps()] == ["install support files"] * 2 + ["start"] * 2
-    assert (list_install_tasks("heartbeat", pair.plan()), list_tasks("heartbeat", pair.plan())) == (
-        ["support_files"],
+    assert (list_install_tasks("heartbeat", pair.plan())[0], list_tasks("heartbeat", pair.plan())) == (
+        "Create the group that may use the control socket",
         ["change_all"],
     )
 

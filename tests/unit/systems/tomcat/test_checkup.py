@@ -299,7 +299,7 @@ def test_tomcats_that_do_not_share_a_session_are_replaced_only_with_consent() ->
 
 def test_verify_goes_by_the_variables_unless_all_nodes_are_foreign() -> None:
     states = {"a": {"is_discovered": True, "instances": {"x": {"paths": ["/shop"]}}}, "b": {}}
-    hostvars: Any = {host: {"__tomcat_state": state} for host, state in states.items()}
+    hostvars: Any = {host: {"__cluster_host": {"state": state}} for host, state in states.items()}
     named, unnamed = ({"tomcats": [], "balancers": hosts} for hosts in (["a"], []))
     discovery = {"discovers": True, "paths": ["/shop"]}
     assert tomcat_discovery(["a"], hostvars, named) == tomcat_discovery(["a", "b"], hostvars, unnamed) == discovery
