@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import json
 import re
-from role_tasks import list_install_tasks, list_tasks, list_turn_tasks
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -20,6 +19,7 @@ from module_utils.systems.heartbeat.read import state
 from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
 from module_utils.systems.heartbeat.system import HEARTBEAT
 from pipeline_run import consent, list_messages
+from role_tasks import list_install_tasks, list_tasks, list_turn_tasks
 
 RESTART = {"action": "restart", "reasons": ["x"]}
 
