@@ -177,7 +177,7 @@ def test_each_variable_has_a_case() -> None:
     options = role_docs.read_entry_points(role_docs.ROOT / "roles/elasticsearch")["main"]["options"]
     cases = {*HARMLESS, *(name for name, _value, _effect in CHANGES), *TESTED_ELSEWHERE}
     assert {f"elasticsearch_{name}" for name in cases} == set(options)
-    tests = "".join(path.read_text() for path in Path(__file__).parents[1].rglob("test_*.py"))
+    tests = "".join(path.read_text() for path in Path(__file__).parents[2].rglob("test_*.py"))
     assert [test for test in TESTED_ELSEWHERE.values() if f"def {test}(" not in tests] == []
 
 

@@ -41,4 +41,4 @@ def test_another_version_of_the_package_leaves_it_enabled(was_enabled: bool) -> 
     tasks = yaml.safe_load((Path(__file__).parents[4] / "roles/redis_cluster/tasks/install.yml").read_text())
     (disable,) = (task for task in tasks[0]["block"] if "ansible.builtin.systemd_service" in task)
     condition = jinja2.Environment().compile_expression(disable.get("when", "true"))
-    assert condition(__redis_cluster_validation={"validation": {"is_package_unit_enabled": was_enabled}}) != was_enabled
+    assert condition(__cluster_files={"validation": {"is_package_unit_enabled": was_enabled}}) != was_enabled
