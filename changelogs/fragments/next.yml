@@ -46,7 +46,7 @@ bugfixes:
   - checkup - reading the firewall no longer loads a kernel module of the legacy iptables.
   - checkup - two clusters could get the same name in the report.
   - elasticsearch - verify and the verbs take ``elasticsearch_service_user`` and ``elasticsearch_config_dir`` without ``elasticsearch_install=archive``.
-  - heartbeat - the time that a busy machine needs to start a check or script no longer counts against its timeout. A check that has not started kills no service.
+  - heartbeat - the time that a busy machine needs to start a check no longer counts against its timeout. A check that has not started kills no service.
   - keepalived - plan and check-up read single quotes and escapes in the line of a script as keepalived does.
   - The refusal of a script that another user can change names that script, and the easy ways first. Give the check another user, or copy the script.
 
