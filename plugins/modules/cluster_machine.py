@@ -11,7 +11,7 @@ module: cluster_machine
 short_description: Read what the rules need to know of a machine
 version_added: 2.0.0
 description:
-  - Internal. M(steadfast.ha.cluster_validate) runs it, to learn what names and ports of the new files mean on the node.
+  - Internal. M(steadfast.ha.cluster_render) runs it, to learn what names and ports of the new files mean on the node.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:

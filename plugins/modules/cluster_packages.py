@@ -11,7 +11,7 @@ module: cluster_packages
 short_description: Check that packages are available
 version_added: 1.0.0
 description:
-  - Internal. M(steadfast.ha.cluster_validate) runs it for the packages that a run is going to install.
+  - Internal. M(steadfast.ha.cluster_render) runs it for the packages that a run is going to install.
   - Updates the package lists, and lets apt or dnf simulate the installation. Does neither if none is missing.
   - In check mode it updates a copy of the lists of apt.
 author: the steadfast.ha authors (@steadfast-ha)

@@ -11,7 +11,7 @@ module: cluster_units
 short_description: Test new systemd units
 version_added: 1.0.0
 description:
-  - Internal. M(steadfast.ha.cluster_validate) runs it for units and drop-ins from a user's template.
+  - Internal. M(steadfast.ha.cluster_render) runs it for units and drop-ins from a user's template.
   - Gives each one to C(systemd-analyze verify), unless the node has that text already.
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading

@@ -11,7 +11,7 @@ module: keepalived_step
 short_description: Compare a node with its new keepalived configuration
 version_added: 1.0.0
 description:
-  - Internal. M(steadfast.ha.cluster_validate) runs it for the role C(keepalived).
+  - Internal. M(steadfast.ha.cluster_render) runs it for the role C(keepalived).
   - Gives the new file to C(keepalived --config-test), and parses it together with the files that it includes.
   - Before the node joins a virtual router, listens for other machines with the same id. It cannot hear their unicast.
 author: the steadfast.ha authors (@steadfast-ha)
