@@ -12,6 +12,7 @@ from xml.etree.ElementTree import Element, SubElement
 
 import pytest
 import yaml
+from module_utils.catalogue import wrapping
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.catalogue.output import format_findings
 from module_utils.catalogue.rule import Results, apply_rules
@@ -272,7 +273,11 @@ def test_an_effect_that_a_maintenance_delays_is_named(
     assert "web-server would restart on db1 when the maintenance ends" in effect
 
 
-def test_a_resource_that_moves_to_a_node_that_starts_is_named(running_cib: Element, programs: Cli, settle: Any) -> None:
+def test_a_resource_that_moves_to_a_node_that_starts_is_named(
+    running_cib: Element, programs: Cli, settle: Any, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    # Each row on one line.
+    monkeypatch.setattr(wrapping, "WIDTH", 1000)
     cluster = Simulator(2, **RUNNING)
     cluster.machines[1].loaded = {}
     live = settle(running_cib, "--node-fail=db2")
