@@ -54,7 +54,7 @@ def _parse_task(task: dict[str, Any]) -> _Task:
         name=task["name"],
         conditions=[conditions] if isinstance(conditions, str) else conditions,
         references=set(_REFERENCE.findall(str(own_keys))),
-        file=(included["file"] if isinstance(included, dict) else included).removeprefix("{{ role_path }}/tasks/"),
+        file=(included["file"] if isinstance(included, dict) else included).replace("{{ role_path }}", ".."),
         turn_file=task.get("vars", {}).get("cluster_turn_file", ""),
         block=[_parse_task(inner) for inner in (*task.get("block", ()), *task.get("always", ()))],
     )

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Lock the cluster, read the nodes, and print the plan
-  ansible.builtin.import_tasks: ../../cluster/tasks/plan.yml
+  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/plan.yml"
 
 - name: Carry out the plan, and end the play if one host fails
   any_errors_fatal: true

@@ -37,7 +37,7 @@ def walk(data: Any) -> Iterator[tuple[str, Any]]:
 
 def list_choices(target: str) -> list[str]:
     """Return the files that an include can name. Raises ValueError if a variable hides one."""
-    prefix, _braces, expression = target.removeprefix("{{ role_path }}/tasks/").partition("{{")
+    prefix, _braces, expression = target.replace("{{ role_path }}", "..").partition("{{")
     if not expression:
         return [prefix]
     choices = [
@@ -77,13 +77,27 @@ def test_each_include_names_a_file_that_exists() -> None:
     assert {included: path for included, path in find_included().items() if not included.is_file()} == {}
 
 
-def test_each_task_file_is_included_or_an_entry_point() -> None:
+def list_inner_files() -> set[Path]:
+    """Return the task files with which no role begins."""
     entry_points = {
         path.parents[1] / "tasks" / f"{name}.yml"
         for path in ROOT.glob("roles/*/meta/argument_specs.yml")
         for name in load_yaml(path)["argument_specs"]
     }
-    assert set(ROOT.glob("roles/*/tasks/*.yml")) - entry_points - set(find_included()) == set()
+    return set(ROOT.glob("roles/*/tasks/*.yml")) - entry_points
+
+
+def test_each_task_file_is_included_or_an_entry_point() -> None:
+    assert list_inner_files() - set(find_included()) == set()
+
+
+def test_no_file_of_the_user_can_take_the_place_of_an_imported_one() -> None:
+    """In an included file, Ansible looks for a relative import below the working directory first."""
+    imports = [
+        (path, value) for path in list_inner_files() for key, value in walk(load_yaml(path)) if key == "import_tasks"
+    ]
+    assert imports
+    assert [entry for entry in imports if not entry[1].startswith("{{ role_path }}/")] == []
 
 
 def test_a_condition_may_choose_a_file_but_no_variable_may_name_one() -> None:

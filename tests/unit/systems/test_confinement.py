@@ -105,7 +105,9 @@ def test_keepalived(variables: dict[str, Any]) -> None:
     }
     config = run.render().configs["n1"]
     labelled = [*list_labelled_paths("keepalived"), *read_needs(run, "n1")["selinux_contexts"]]
-    assert find_unlabelled(list_texts([config["conf"], config["drop_in"]]), labelled) <= {
+    # systemd runs that shell, and not the confined daemon.
+    texts = [re.sub(r"(?m)^ExecStartPre=.*", "", text) for text in list_texts([config["conf"], config["drop_in"]])]
+    assert find_unlabelled(texts, labelled) <= {
         "/usr/bin/curl",
         "/dev/null",
     }, "of a health check, only the system's own files need no label"
