@@ -43,7 +43,7 @@ def wrap_rows(rows: Sequence[Sequence[str]]) -> list[Sequence[str]]:
     widths = [max(map(len, column)) for column in columns]
     words = [[word for line in column for word in _wrap_line(line, 1)] for column in columns]
     least_widths = [max([_NARROWEST_COLUMN, *map(len, column)]) for column in words]
-    for _ in range(sum(widths) + 2 * (len(widths) - 1) - WIDTH):
+    for _excess in range(sum(widths) + 2 * (len(widths) - 1) - WIDTH):
         if shrinkable := [index for index, width in enumerate(widths) if width > least_widths[index]]:
             widths[max(shrinkable, key=lambda index: widths[index])] -= 1
     wrapped: list[Sequence[str]] = []

@@ -43,7 +43,6 @@ TASKS = {
     "keepalived/tasks/synchronized_reload.yml": _BY_NAME,
     "pacemaker/tasks/certificate.yml": _BY_NAME,
     "pacemaker/tasks/qnetd.yml": _BY_NAME,
-    "node/tasks/update_firewall.yml": "node_info has run the same command in this run",
 }
 
 
