@@ -62,6 +62,9 @@ breaking_changes:
   - >-
     node - ``node_members`` are now the host's own clusters in the inventory, whichever roles the play has. If you name a cluster's group only beside
     its role, move that variable into the inventory, or set ``node_members``.
+  - >-
+    node - with ``node_manage_ssh_trust``, a member's key is no longer accepted from an address that only the variables of a system name, such as a
+    second link of corosync.
   - The firewall closes for former members and ports at the end of the system's role, and no longer by a handler at the end of the play.
   - node_info - the option ``wait`` and the result ``problems`` are gone. Use the playbook ``node_verify``.
   - heartbeat, keepalived, pacemaker - a run is refused while another user can change a script that root runs. Give it another user, or copy it.
