@@ -34,13 +34,13 @@ from module_utils.systems.tomcat.config.catalina.parser import parse_environment
 from module_utils.systems.tomcat.read import drains, status
 from module_utils.systems.tomcat.read.state import Query, read_state
 from module_utils.systems.tomcat.system import TOMCAT
-from role_tasks import list_turn_tasks
 from steadfast_lab.tomcat import ensure_archive
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "unit"))
 
 from checkup_world import judge_states
 from pipeline_run import consent, decide
+from role_tasks import list_turn_tasks
 from tomcat_cluster import make_run
 
 HOSTS = ("app1", "app2", "app3")
