@@ -46,6 +46,11 @@ class _Task:
     block: list[_Task]
 
 
+def make_relative(target: str) -> str:
+    """Return the path of an include as seen from the task directory of a role."""
+    return target.replace("{{ role_path }}", "..").replace("{{ role_path | dirname }}", "../..")
+
+
 def _parse_task(task: dict[str, Any]) -> _Task:
     conditions = task.get("when", [])
     included = task.get("ansible.builtin.include_tasks") or task.get("ansible.builtin.import_tasks") or ""
@@ -54,7 +59,7 @@ def _parse_task(task: dict[str, Any]) -> _Task:
         name=task["name"],
         conditions=[conditions] if isinstance(conditions, str) else conditions,
         references=set(_REFERENCE.findall(str(own_keys))),
-        file=(included["file"] if isinstance(included, dict) else included).replace("{{ role_path }}", ".."),
+        file=make_relative(included["file"] if isinstance(included, dict) else included),
         turn_file=task.get("vars", {}).get("cluster_turn_file", ""),
         block=[_parse_task(inner) for inner in (*task.get("block", ()), *task.get("always", ()))],
     )

@@ -13,10 +13,12 @@
 - name: Work on one cluster after the other
   ansible.builtin.include_tasks:
     file: >-
-      {{ '../../cluster/tasks/refuse.yml' if __cluster_stage.error
-         else '../../cluster/tasks/compare.yml' if __cluster_stage.others
+      {{ cluster_tasks ~ 'refuse.yml' if __cluster_stage.error
+         else cluster_tasks ~ 'compare.yml' if __cluster_stage.others
          else 'check_cluster.yml' if __cluster_stage.is_verifying
          else cluster_file }}
+  vars:
+    cluster_tasks: ../../cluster/tasks/
   loop: "{{ __cluster_scopes.stages | selectattr('hosts', 'contains', inventory_hostname) | list }}"
   loop_control:
     loop_var: __cluster_stage

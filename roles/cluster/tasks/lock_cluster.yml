@@ -4,7 +4,7 @@
 
 # For the roles node, maintain and drill. cluster_locked has the keys system and hosts.
 - name: Lock the cluster
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/take_lock.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/take_lock.yml"
 
 - name: Stop if another run holds the lock
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml

@@ -7,4 +7,4 @@
     __cluster_phase: "{{ __cluster_plan.next_phase }}"
 
 - name: Run the phase
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/phase.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/phase.yml"

@@ -3,15 +3,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Lock the cluster, read the nodes, and print the plan
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/plan.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/plan.yml"
 
 - name: Carry out the plan, and end the play if one host fails
   any_errors_fatal: true
   block:
     - name: Run the tasks of the verb
-      ansible.builtin.include_tasks:
-        file: "{{ '../../cluster/tasks/uninstall.yml' if __cluster_verb == 'uninstall' else 'operate.yml' }}"
-      when: __cluster_plan.changes
+      ansible.builtin.include_tasks: operate.yml
+      when: __cluster_plan.changes and __cluster_verb != 'uninstall'
+
+    - name: Remove what the role has added
+      ansible.builtin.include_tasks: ../../cluster/tasks/uninstall.yml
+      when: __cluster_plan.changes and __cluster_verb == 'uninstall'
 
     - name: Check that clients are served
       ansible.builtin.include_tasks: ../../cluster/tasks/health.yml

@@ -3,9 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Lock the cluster, unless the run changes nothing
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/take_lock.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/take_lock.yml"
   vars:
     cluster_locked: "{{ __cluster_stage }}"
 
 - name: Read the cluster, and plan
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/make_plan.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/make_plan.yml"

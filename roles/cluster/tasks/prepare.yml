@@ -17,7 +17,7 @@
   when: __cluster_plan.prepares
   block:
     - name: Set names, firewall, clock, kernel, watchdog and SELinux, as far as the plan names them
-      ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/configure_node.yml"
+      ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/configure_node.yml"
 
     - name: Check that these settings are in force
       ansible.builtin.include_tasks: ../../cluster/tasks/check_node.yml

@@ -4,7 +4,7 @@
 
 # For verify and the verbs.
 - name: End the work on this cluster
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/end.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/end.yml"
 
 - name: Save the result for AWX and for the JSON output
   ansible.builtin.set_stats:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Check the lock
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/check_lock.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
 - name: Apply the rolling change to the next node
   when: inventory_hostname in __cluster_plan.turns[__cluster_turn_number].hosts

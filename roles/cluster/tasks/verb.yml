@@ -11,7 +11,7 @@
         __cluster_phase: ""
 
     - name: Run the first phase
-      ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/phase.yml"
+      ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/phase.yml"
 
     - name: Report the result
-      ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/result.yml"
+      ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/result.yml"

@@ -8,10 +8,10 @@
   register: __cluster_host
 
 - name: Verify the cluster and its nodes
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/verify.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/verify.yml"
 
 - name: Write a document through each node
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/test_write.yml"
 
 - name: Report the result
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/result.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/result.yml"

@@ -25,4 +25,4 @@
   when: __cluster_plan.details.changes_metrics
 
 - name: Finish the change of the firewall
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/close_firewall.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/close_firewall.yml"

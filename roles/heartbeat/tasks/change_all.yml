@@ -3,10 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Check the lock
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/check_lock.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
 - name: Write the daemon and its files
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 
 - name: Let heartbeat load them
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/load.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"

@@ -10,7 +10,7 @@
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 
 - name: Let heartbeat load them
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/load.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"
 
 # The new files may have removed the cause. If not, the service fails again.
 - name: Clear the failures of groups on this node
@@ -21,5 +21,5 @@
   when: cluster_turn.has_failed_groups | default(false)
 
 - name: Wait until the node is healthy, unless it was stopped by hand
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/wait_healthy.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"
   when: cluster_turn.expected is defined

@@ -20,7 +20,7 @@
       ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 
     - name: Let heartbeat load them
-      ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/load.yml"
+      ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"
 
 - name: Wait until each group has one holder
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/migrate_wait.yml"

@@ -14,5 +14,5 @@
         state: restarted
 
 - name: In the next turn, wait until all nodes are healthy
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/wait_healthy.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"
   when: cluster_turn.expected is defined

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Check the lock
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/check_lock.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
 - name: Reload on all nodes at the same moment
   ansible.builtin.include_tasks: synchronized_reload.yml
@@ -16,4 +16,4 @@
       ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 
     - name: Let keepalived load the new configuration
-      ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/load.yml"
+      ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"

@@ -6,8 +6,8 @@
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 
 - name: Let keepalived load the new configuration
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/load.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"
 
 - name: Wait until the node is healthy, unless it was stopped by hand
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/wait_healthy.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"
   when: cluster_turn.expected is defined

@@ -8,6 +8,6 @@
   tags: [always]
 
 - name: Run cluster.yml for each cluster of the play
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/main.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/main.yml"
   vars:
     cluster_file: cluster.yml

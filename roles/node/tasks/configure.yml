@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Check the lock
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/check_lock.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
 - name: Create SSH keys, and log in to iSCSI targets
   steadfast.ha.node_apply:
@@ -17,10 +17,10 @@
   when: __cluster_plan.node.has_early_steps
 
 - name: Make the other changes
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/configure_node.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/configure_node.yml"
 
 - name: Finish the change of the firewall
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/close_firewall.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/close_firewall.yml"
 
 - name: Gather the new name and addresses for the roles that follow
   ansible.builtin.setup:

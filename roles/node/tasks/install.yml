@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Install the packages
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/install_for_node.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/install_for_node.yml"
 
 - name: Read the nodes again, because a package can bring files that the other steps change
   ansible.builtin.include_tasks: plan.yml

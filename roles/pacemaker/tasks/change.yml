@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Check the lock
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/check_lock.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
 - name: Install the agents of the role, and set what starts at boot
   ansible.builtin.include_tasks: agents.yml
@@ -52,4 +52,4 @@
   when: __cluster_plan.details.hosts.pcs | length > 0
 
 - name: Finish the change of the firewall
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/close_firewall.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/close_firewall.yml"

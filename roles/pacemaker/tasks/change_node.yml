@@ -20,4 +20,4 @@
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/services.yml"
 
 - name: Wait until the node is healthy
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/wait_healthy.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"

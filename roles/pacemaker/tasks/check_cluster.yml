@@ -8,7 +8,7 @@
   register: __cluster_host
 
 - name: Verify the cluster and its nodes
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/verify.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/verify.yml"
   vars:
     # Unlike a run, verify fails for what would spoil a takeover, and for a maintenance that is not declared.
     cluster_expected:
@@ -17,4 +17,4 @@
       simulates_failover: true
 
 - name: Report the result
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/result.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/result.yml"

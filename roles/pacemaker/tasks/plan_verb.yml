@@ -6,4 +6,4 @@
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/read_qnetd.yml"
 
 - name: Plan the verb, and run operate.yml
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/verb.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/verb.yml"

@@ -18,4 +18,4 @@
   loop: "{{ __pacemaker_change.services }}"
 
 - name: Wait until the node is healthy
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/wait_healthy.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Check the lock
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/check_lock.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
 - name: Take snapshots before an upgrade or a switch of TLS
   ansible.builtin.include_tasks: snapshot.yml
@@ -62,4 +62,4 @@
   when: __cluster_plan.details.spreads
 
 - name: Finish the change of the firewall
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/close_firewall.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/close_firewall.yml"

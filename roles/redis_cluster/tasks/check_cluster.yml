@@ -22,7 +22,7 @@
   when: __cluster_values.errors | length > 0
 
 - name: Verify the cluster
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/verify.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/verify.yml"
   # The test write is part of the verdict, and its key is deleted at once.
   check_mode: false
   vars:
@@ -32,4 +32,4 @@
     cluster_wait: "{{ redis_cluster_settle_timeout }}"
 
 - name: Report the result
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/result.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/result.yml"

@@ -4,7 +4,7 @@
 
 # The run of one cluster, from top to bottom.
 - name: Lock the cluster, read the nodes, and plan the change
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/plan.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/plan.yml"
 
 - name: Carry out the plan, and end the play if one host fails
   any_errors_fatal: true
@@ -26,4 +26,4 @@
       when: __cluster_plan.checks
 
 - name: End the work on this cluster
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/end.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/end.yml"

@@ -9,5 +9,5 @@
     actions: "{{ cluster_turn.actions }}"
 
 - name: Wait until the node is healthy
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/wait_healthy.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"
   when: cluster_turn.expected is defined

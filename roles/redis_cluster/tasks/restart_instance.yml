@@ -21,7 +21,7 @@
     ports: ["{{ cluster_turn.port }}"]
 
 - name: Wait until the cluster is healthy
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/wait_healthy.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"
   when: not cluster_turn.is_forced
 
 # With the consent restart-while-unhealthy, the next turn follows even if problems remain.

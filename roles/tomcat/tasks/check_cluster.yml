@@ -32,7 +32,7 @@
   when: not __tomcat_discovery and __cluster_files.config is not defined
 
 - name: Verify the cluster
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/verify.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/verify.yml"
   vars:
     cluster_expected: >-
       {{ {'expected': __tomcat_config.expected, 'absent': __cluster_values.by_host[inventory_hostname].absent} if __cluster_files.config is defined
@@ -41,4 +41,4 @@
     cluster_wait: "{{ 130 if __cluster_host.state.is_discovered | default(false) or __cluster_host.params.former_units | default([]) else 30 }}"
 
 - name: Report the result
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/result.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/result.yml"

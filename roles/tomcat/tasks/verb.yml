@@ -7,7 +7,7 @@
   register: __cluster_member
 
 - name: Plan the verb in ha_verb, and run operate.yml
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/enter.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/enter.yml"
   vars:
     cluster_entry: verb
     cluster_file: ../../cluster/tasks/verb.yml

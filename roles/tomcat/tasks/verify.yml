@@ -7,6 +7,6 @@
   register: __cluster_member
 
 - name: Run check_cluster.yml for each cluster of the play
-  ansible.builtin.import_tasks: "{{ role_path }}/../cluster/tasks/enter.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/enter.yml"
   vars:
     cluster_entry: verify

@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 import yaml
+from role_tasks import make_relative
 
 ROOT = Path(__file__).resolve().parents[3]
 SYSTEMS = [path.parent.name for path in ROOT.glob("plugins/module_utils/systems/*/system.py")]
@@ -37,9 +38,10 @@ def walk(data: Any) -> Iterator[tuple[str, Any]]:
 
 def list_choices(target: str) -> list[str]:
     """Return the files that an include can name. Raises ValueError if a variable hides one."""
-    prefix, _braces, expression = target.replace("{{ role_path }}", "..").partition("{{")
+    prefix, _braces, expression = make_relative(target).partition("{{")
     if not expression:
         return [prefix]
+    expression = expression.replace("cluster_tasks ~ '", "'../../cluster/tasks/")
     choices = [
         part.split(" if ")[0].strip() for part in " ".join(expression.removesuffix("}}").split()).split(" else ")
     ]
@@ -97,7 +99,7 @@ def test_no_file_of_the_user_can_take_the_place_of_an_imported_one() -> None:
         (path, value) for path in list_inner_files() for key, value in walk(load_yaml(path)) if key == "import_tasks"
     ]
     assert imports
-    assert [entry for entry in imports if not entry[1].startswith("{{ role_path }}/")] == []
+    assert [entry for entry in imports if not entry[1].startswith("{{ role_path ")] == []
 
 
 def test_a_condition_may_choose_a_file_but_no_variable_may_name_one() -> None:
