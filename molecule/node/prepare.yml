@@ -21,7 +21,7 @@
     - name: Take a fingerprint of the machine
       ansible.builtin.shell: &read |
         ip -4 -brief address; uname -n; cat /etc/hosts /proc/sys/net/core/somaxconn
-        nft list tables | grep steadfast; command -v chronyc || true
+        case $(nft list tables) in *steadfast*) echo firewall ;; esac; command -v chronyc || true
       changed_when: false
       register: before
   tasks:

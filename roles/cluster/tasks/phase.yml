@@ -9,7 +9,7 @@
   any_errors_fatal: true
   block:
     - name: Run the tasks of the verb
-      ansible.builtin.include_tasks: operate.yml
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/operate.yml"
       when: __cluster_plan.changes and __cluster_verb != 'uninstall'
 
     - name: Remove what the role has added

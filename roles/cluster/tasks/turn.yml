@@ -29,8 +29,8 @@
     __cluster_turn: "{{ __cluster_plan.turns[__cluster_turn_number] }}"
     __cluster_failures: "{{ __cluster_turn.hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) }}"
     __cluster_names: "{{ __cluster_plan.turns | map(attribute='name') | list }}"
-    __cluster_before: "{{ __cluster_names[:__cluster_turn_number] | reject('eq', __cluster_turn.name) | unique | list }}"
-    __cluster_after: "{{ __cluster_names[__cluster_turn_number:] | reject('eq', __cluster_turn.name) | unique | list }}"
+    __cluster_before: "{{ __cluster_names[:(__cluster_turn_number | int)] | reject('eq', __cluster_turn.name) | unique | list }}"
+    __cluster_after: "{{ __cluster_names[(__cluster_turn_number | int):] | reject('eq', __cluster_turn.name) | unique | list }}"
     __cluster_begun: "{{ __cluster_before | select('in', __cluster_after) | list }}"
     __cluster_progress: >-
       Done: {{ __cluster_before | reject('in', __cluster_begun) | join(', ') | default('none', true) }}.
