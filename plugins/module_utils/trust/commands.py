@@ -71,7 +71,7 @@ def describe_unsafe_command(
         # Each file is judged before the reader opens it.
         for path in _Reader(directory, search_path).list_files(command):
             if part := find_unsafe_part(path, evidence):
-                # What is no file may be a secret that was taken for a script.
+                # Name only existing files: another argument may be a secret.
                 is_named = path != part and os.path.isfile(path)
                 return f"another user than root can change {f'{path} through {part}' if is_named else part}"
     except OSError as error:

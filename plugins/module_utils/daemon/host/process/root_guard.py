@@ -25,7 +25,7 @@ STARTED = "root-guard:started"
 START_LIMIT_S = 5
 #: The daemon's own calls, by name.
 _SYSTEM_TOOLS = ("systemctl", "reboot")
-#: Only root owns /. $0 is the approval: see trust/approval.py. Nobody reads the output if the daemon has ended.
+#: Only root owns /. $0 is the approval: see trust/approval.py. SIGPIPE is ignored, as the daemon may have ended.
 _SCRIPT = """\
 if [ -O / ] && ! {{ [ -s "$0" ] && . "$0"; }}; then
     reason=$({rule} "$0" "$@" 2>&1) || {{ echo "{refused}: $reason"; exit 126; }}
