@@ -9,7 +9,7 @@ import os
 import pwd
 import re
 import shlex
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from .files import Evidence, find_unsafe_part
 from .launchers import (
@@ -23,6 +23,7 @@ from .launchers import (
     WRAPPERS,
     normalize_name,
     split_options,
+    split_wrapper,
 )
 from .shell_text import list_commands, split_words
 
@@ -58,7 +59,12 @@ def select_root_part(command: Sequence[str], user: str) -> Sequence[str]:
 
 
 def describe_unsafe_command(
-    command: Sequence[str], directory: str = "/", *, search_path: str = PATH, evidence: Evidence | None = None
+    command: Sequence[str],
+    directory: str = "/",
+    *,
+    search_path: str = PATH,
+    evidence: Evidence | None = None,
+    owners: Collection[int] = (0,),
 ) -> str:
     """Return why root must not run a command in a directory, or ''. Without root, it is always ''.
 
@@ -70,7 +76,7 @@ def describe_unsafe_command(
     try:
         # Each file is judged before the reader opens it.
         for path in _Reader(directory, search_path).list_files(command):
-            if part := find_unsafe_part(path, evidence):
+            if part := find_unsafe_part(path, evidence, owners):
                 # Name only existing files: another argument may be a secret.
                 is_named = path != part and os.path.isfile(path)
                 return f"another user than root can change {f'{path} through {part}' if is_named else part}"
@@ -123,7 +129,9 @@ class _Reader:
                 yield from self._start([self._locate(interpreter[0]), *interpreter[1:], path, *arguments])
             names.append(normalize_name(os.path.realpath(path)))
         name = next((name for name in names if name in WRAPPERS or name in INTERPRETERS), names[0])
-        if name in WRAPPERS:
+        if name == "setarch" != names[0]:  # Its other names, such as x86_64, are the architecture.
+            yield from self._read_wrapper("linux", arguments)
+        elif name in WRAPPERS:
             yield from self._read_wrapper(name, arguments)
         elif name in INTERPRETERS:
             yield from self._read_interpreter(name, arguments)
@@ -151,17 +159,17 @@ class _Reader:
         return paths
 
     def _read_wrapper(self, name: str, arguments: Sequence[str]) -> Iterator[str]:
-        options, command = split_options(arguments, WRAPPERS[name])
+        options, command = split_wrapper(name, arguments)
         starts_shell = name in ("su", "runuser") and "user" not in dict(options)
         if starts_shell:
             options += [("user", user) for user in command[:1]]
         elif name == "chroot" and command:
             yield self._locate(command[0])
         elif name == "systemd-run":
-            properties = [value.partition("=") for _meaning, value in options]
-            options += [(PROPERTIES[key], value) for key, _equals, value in properties if key in PROPERTIES]
-            for key, _equals, value in properties:
-                if key.startswith("Exec"):
+            for key, _equals, value in [value.partition("=") for _meaning, value in options]:
+                if key in PROPERTIES:
+                    options += [(PROPERTIES[key], word) for word in split_words(value)]
+                elif key.startswith("Exec"):
                     yield from self._start(split_words(value.lstrip("@-:+!")))
         elif name == "start-stop-daemon" and {("flag", "--start"), ("flag", "-S")}.isdisjoint(options):
             return
@@ -170,15 +178,18 @@ class _Reader:
             more, command = split_options(command[1:], WRAPPERS[name])
             options += more
         values = dict(options)
-        user = values.get("user", "root").lstrip("#").partition(":")[0]
-        if user and "$" not in user and not is_root(user):
-            yield from self._start(select_root_part(command, user))
+        # The programs do not agree on which of several users counts.
+        users = [value.lstrip("#").partition(":")[0] for meaning, value in options if meaning == "user"]
+        if users and all(user and "$" not in user and not is_root(user) for user in users):
+            yield from self._start(select_root_part(command, users[0]))
             return
         yield from self._read_options(options)
         if "words" in values:
             yield from self._read_wrapper(name, [*split_words(values["words"].replace("\\_", " ")), *command])
         elif "shell" in values:
             yield from self._read_text(values["shell"], command)
+        elif name == "sg":
+            yield from self._read_text(" ".join(command), ())
         elif "script" in values:
             yield from self._start([values["script"], *command])
         elif starts_shell:
@@ -260,7 +271,14 @@ class _Reader:
                 yield from map(self._locate, value.replace(" /", ":/").split(":"))
 
     def _read_text(self, text: str, parameters: Sequence[str]) -> Iterator[str]:
+        outer_directories = []
         for words in list_commands(text, parameters):
+            if words[0] in ("(", "pushd"):
+                outer_directories.append(self._directory)
+            elif words[0] in (")", "popd") and outer_directories:
+                self._directory = outer_directories.pop()
+            if words in (["("], [")"]):
+                continue
             if words[0] == "export":
                 del words[0]
             yield from self._read_variables(words)

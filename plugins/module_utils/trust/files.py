@@ -10,7 +10,7 @@ import os
 import pwd
 import stat
 import struct
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 #: each file, link and directory on which an answer rests -> its status at that time
 Evidence = dict[str, os.stat_result]
@@ -23,11 +23,11 @@ _ACL_WRITE = 0x02
 _FIRST_SERVICE_UID = 20
 
 
-def find_unsafe_part(path: str, evidence: Evidence | None = None) -> str:
+def find_unsafe_part(path: str, evidence: Evidence | None = None, owners: Collection[int] = (0,)) -> str:
     """Return the file, link or directory by which another user than root can change what a path leads to; or ''.
 
     A path that does not exist is unsafe if another user can create it. The walk ends at the first unsafe part, so no
-    other user can change the way while it is read. Raises OSError.
+    other user can change the way while it is read. ``owners`` are the uids that count as root. Raises OSError.
     """
     if not path:
         return ""
@@ -51,10 +51,10 @@ def find_unsafe_part(path: str, evidence: Evidence | None = None) -> str:
                 raise OSError(errno.ELOOP, os.strerror(errno.ELOOP), path)
             names = os.path.join(current, os.readlink(part)).split("/") + names
             current = "/"
-        elif part != "/" and (status.st_uid != 0 or (not _is_sticky(status) and _can_others_write(part, evidence))):
-            return part
-        else:
+        elif part == "/" or (status.st_uid in owners and (_is_sticky(status) or not _can_others_write(part, evidence))):
             current = part
+        else:
+            return part
     return current if _is_sticky(evidence[current]) and _can_others_write(current, evidence) else ""
 
 

@@ -69,6 +69,7 @@ WRAPPERS: dict[str, Meanings] = {
         "value": "-g --group -p --prompt -C --close-from -r --role -t --type -T --command-timeout",
         "user": "-u --user",
         "directory": "-D --chdir",
+        "library": "-R --chroot",
     },
     "systemd-cat": {"value": "-t --identifier -p --priority --stderr-priority"},
     "systemd-inhibit": {"value": "--what --who --why --mode"},
@@ -81,7 +82,12 @@ WRAPPERS: dict[str, Meanings] = {
     "taskset": {},
     "time": {"value": "-f --format -o --output"},
     "timeout": {"value": "-s --signal -k --kill-after"},
-    "unshare": {"value": "-G --setgid --propagation", "user": "-S --setuid", "directory": "-w --wd"},
+    "unshare": {
+        "value": "-G --setgid --propagation",
+        "user": "-S --setuid",
+        "directory": "-w --wd",
+        "library": "-R --root",
+    },
     "xargs": {
         "value": "-a --arg-file -d --delimiter -E -I -L -n --max-args -P --max-procs -s --max-chars",
         "attached": "-e -i -l",
@@ -172,6 +178,19 @@ def split_options(arguments: Sequence[str], meanings: Meanings) -> tuple[list[tu
                     options.append(("value", rest.pop(0)))
             elif attached or rest:
                 options.append((known[option], attached or rest.pop(0)))
+    return options, rest
+
+
+def split_wrapper(name: str, arguments: Sequence[str]) -> tuple[list[tuple[str, str]], list[str]]:
+    """Return the same for a wrapper. For env and sudo, NAME=VALUE is an option, and sudo takes more after it."""
+    options, rest = split_options(arguments, WRAPPERS[name])
+    while name in ("env", "sudo") and "words" not in dict(options) and rest and "=" in rest[0]:
+        if name == "sudo" and rest[0].startswith("/"):
+            break
+        options.append(("variable", rest.pop(0)))
+        if name == "sudo":
+            more, rest = split_options(rest, WRAPPERS[name])
+            options += more
     return options, rest
 
 

@@ -10,15 +10,18 @@ import shlex
 from collections.abc import Iterator, Sequence
 
 #: A command follows each of these.
-_KEYWORDS = ("!", "{", "command", "do", "elif", "else", "exec", "if", "then", "until", "while")
+_KEYWORDS = "! { builtin command coproc do elif else exec if then until while".split()
 _GRAMMAR = r"""(?sx)
     \#[^\n]*
-    | \[\[ (?: (?!\$\() . )*? \]\]
+    | \[\[ (?: (?!\$\(|`) . )*? \]\]
     | (?P<redirection> \d*[<>]+&? | &> )
     | (?P<separator> (?: case \s+ [^\s()`]+ \s+ in \s | ;; (?!\s*esac) ) \s* \(? [^()`;]* \)  # the patterns of case
-        | [;&|()`\n] )
+        | function \s+ [\w-]+ | [;&|()`\n] )
     | (?P<word> (?: \\. | '[^']*' | "(?:\\.|[^"\\])*" | [^\s;&|()`<>'"\\] )+ )
 """
+#: In double quotes: the text of $(...) up to the next parenthesis, or that between backquotes.
+_SUBSTITUTION = r"(?<!\\)(?:\$\((?=([^()]*))|`([^`]*)`?)"
+_QUOTED = r"""(?s)\\.|'[^']*'|"(?:\\.|[^"\\])*\""""
 
 
 def split_words(text: str) -> list[str]:
@@ -30,19 +33,31 @@ def split_words(text: str) -> list[str]:
 
 
 def list_commands(text: str, parameters: Sequence[str] = ()) -> Iterator[list[str]]:
-    """Yield the words of each command, without redirections. ``parameters`` are $0, $1 and so on."""
+    """Yield the words of each command, without redirections. ``parameters`` are $0, $1 and so on.
+
+    Each parenthesis of a subshell is yielded as a command of its own.
+    """
     words: list[str] = []
     is_redirected = False
     for token in re.finditer(_GRAMMAR, text.replace("\\\n", "") + "\n"):
-        if token["separator"] and words:
-            yield words
+        if token["separator"]:
+            if words:
+                yield words
+            if token["separator"] in ("(", ")"):
+                yield [token["separator"]]
             words = []
-        elif token["word"] and not is_redirected and (words or token["word"] not in _KEYWORDS):
-            if "'" not in token["word"]:
-                for inner in re.findall(r"\$\(([^()]*)\)", token["word"]):
-                    yield from list_commands(inner, parameters)
-            words += _expand_word("".join(split_words(token["word"])), parameters)
+        elif token["word"]:
+            for inner in _list_substitutions(token["word"]):
+                yield from (["("], *list_commands(inner, parameters), [")"])
+            if not is_redirected and (words or token["word"] not in _KEYWORDS):
+                words += _expand_word("".join(split_words(token["word"])), parameters)
         is_redirected = bool(token["redirection"])
+
+
+def _list_substitutions(word: str) -> list[str]:
+    """Return the commands in a word, except those in single quotes."""
+    text = re.sub(_QUOTED, lambda part: "" if part[0].startswith("'") else part[0], word)
+    return [in_parentheses or in_backquotes for in_parentheses, in_backquotes in re.findall(_SUBSTITUTION, text)]
 
 
 def _expand_word(word: str, parameters: Sequence[str]) -> Sequence[str]:

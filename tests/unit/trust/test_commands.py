@@ -21,7 +21,7 @@ pytestmark = pytest.mark.needs_root
 #: A user owns APP, and root owns SAFE.
 SETUP = """umask 022; mkdir app safe; cd safe
 echo '#!/bin/sh' | tee APP/x plain node1-check.sh >/dev/null
-ln -s /usr/bin/python3 APP/python; ln -s /bin/sh my-shell; ln -s APP/x link
+ln -s /usr/bin/python3 APP/python; ln -s /bin/sh my-shell; ln -s APP/x link; ln -s /usr/bin/setarch x86_64
 echo '#!APP/python' >venv; echo '#! SAFE/venv' >nested; echo '#!/bin/sh APP/x' >argument
 echo '#!/usr/bin/env -S nice APP/python -u' >split; echo '#!SAFE/loop' >loop
 echo '#!/usr/bin/perl -CS -IAPP' >perl-library; echo '#!/usr/bin/env perl' >perl-plain
@@ -114,7 +114,26 @@ sh -c '(case a in a) true;; esac && APP/x)'
 sh -c 'case $(APP/x) in a) true;; esac'
 python3 -m cProfile -o SAFE/out APP/x
 python3 -m pdb -c c APP/x
-env -C APP python3 -m x -I""".splitlines()
+env -C APP python3 -m x -I
+sh -c "test -z \"$(APP/x 'a')\""
+sh -c 'test -z "$(APP/x "a b")"'
+sh -c 'test -z "$(echo $(APP/x) a)"'
+sh -c 'test -z "a `APP/x`"'
+bash -c '[[ -n `APP/x` ]]'
+sh -c 'cd APP; (cd /usr); ./x'
+sh -c 'cd APP; a=$(cd /usr); b="$(cd /usr)"; ./x'
+bash -c 'cd APP; pushd /usr; popd; ./x'
+bash -c 'builtin source APP/x'
+bash -c 'function f { APP/x; }; f'
+bash -c 'coproc APP/x'
+sudo A=1 -u root APP/x
+sudo -R / APP/x
+sg root 'sh APP/x'
+env A/B=1 APP/x
+systemd-run -p User=nobody --uid root APP/x
+systemd-run -p 'Environment=A=1 BASH_ENV=APP/x' bash -c true
+SAFE/x86_64 APP/x
+unshare -R / APP/x""".splitlines()
 SAFE = r"""SAFE/plain APP/x
 SAFE/node1-check.sh APP/x
 /usr/bin/test -x APP/x
@@ -144,6 +163,9 @@ SAFE/perl-plain APP/x
 awk -W interactive 1 APP/x
 script -qc true APP/x
 SAFE/script start APP/x
+sh -c "echo '$(APP/x)' '`APP/x`'"
+sh -c '(cd APP; cat x); ./usr/bin/true'
+sudo A=1 -u nobody APP/x
 python3 -m cProfile -o APP/x SAFE/plain APP/x""".splitlines()
 
 
