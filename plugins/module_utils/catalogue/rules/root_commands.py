@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import Any, Optional
 
 from ...trust.commands import describe_unsafe_command, is_root, select_root_part
@@ -19,17 +19,25 @@ _COPY = (
 
 
 def check_root_command(
-    name: str, command: Sequence[str], location: str = "", *, user: str = "", stake: Optional[Stake] = None
+    name: str,
+    command: Sequence[str],
+    location: str = "",
+    *,
+    user: str = "",
+    stake: Optional[Stake] = None,
+    admins: Collection[int] = (),
 ) -> list[Finding]:
     """Return a finding if root must not run a command.
 
-    ``name`` is such as ``the health check of web``. ``user`` is its user, if the operator can choose that.
+    ``name`` is such as ``the health check of web``. ``user`` is its user, if the operator can choose that. If that
+    user can become root by the cluster software, ``admins`` are the uids of all who can, and of root.
     """
-    command = select_root_part(command, user or "root")
-    reason = describe_unsafe_command(command)
+    if not admins:
+        command = select_root_part(command, user or "root")
+    reason = describe_unsafe_command(command, owners=admins or (0,))
     if not reason:
         return []
-    text = f"{name} ({command[0]}) is for root, but {reason}"
+    text = f"{name} ({command[0]}) is for {f'{user}, who can become root' if admins else 'root'}, but {reason}"
     remedy = f"Give it another user than root, such as the owner of that path. Or use {_COPY}" if is_root(user) else ""
     subject = reason.split()[-1]
     return [Finding("", text, location, subject, rule=ROOT_COMMAND_UNSAFE.name, stake=stake, remedy=remedy)]

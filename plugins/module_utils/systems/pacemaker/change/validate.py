@@ -35,6 +35,7 @@ from ..config.cib.merge import Scope
 from ..config.cib.rename import rename_nodes
 from ..config.cib.resources import AgentInputs, build_resources
 from ..config.cib.schema import parse_boolean
+from ..config.cib.sections import build_alerts
 from ..config.cib.setup import Setup
 from ..config.corosync import qdevice
 from ..config.corosync.parser import Keys, find_value_line, list_nodes, parse_config
@@ -44,7 +45,7 @@ from ..read.files import describe_cib, extract_message, turn_logging_off
 from ..read.group_agents import list_agents
 from ..read.local import read_local_resources
 from ..read.replicas import refuse_demotion, wait_for_replicas
-from ..read.root_commands import check_commands
+from ..read.root_commands import check_alert, check_commands
 from ..read.status import Move
 from ..read.summary import read_promotion_scores
 from ..rules.local import find_starts_beside_unit
@@ -284,9 +285,13 @@ def _validate_local_resources(cli: Cli, config: Config, validation: Validation) 
     if config["params"]["host"] == config["values"]["coordinator"]:
         addresses = {resource["address"] for resource in local.values()} - {"", *config["current_addresses"]}
         validation["new_addresses"] = network.probe_addresses(cli.run, addresses)
+    layout = config["params"]["layout"]
+    unsafe = [finding for primitive in list_primitives(resources) for finding in check_commands(primitive, layout)]
+    for alert in build_alerts(config["configuration"], {}):
+        unsafe += check_alert(alert, layout)
+    validation["findings"] += [ROOT_COMMAND_UNSAFE.complete(finding).to_data() for finding in unsafe]
     for primitive in list_primitives(resources):
         resource = local[primitive.name]
-        validation["findings"] += [ROOT_COMMAND_UNSAFE.complete(entry).to_data() for entry in check_commands(primitive)]
         if primitive.agent == CHECK_AGENT and "unit" in primitive.parameters:
             validation["findings"] += _try_check(cli, primitive)
         if parse_boolean(primitive.meta.get("is-managed")) is False:

@@ -49,6 +49,14 @@ CIB_DIR_PATH = f"{LIBRARY_DIR}/cib-dir"
 LINK_AGENT_PATH = f"{AGENT_DIR}/steadfast/link"
 #: Pacemaker looks for fence agents only in this directory.
 FENCE_AGENT_DIR = "/usr/sbin"
+#: class -> its directories. A service may be an init script, and a fence agent a plugin such as external/ssh.
+AGENT_DIRS = {
+    "ocf": [AGENT_DIR],
+    "lsb": ["/etc/init.d"],
+    "service": ["/etc/init.d"],
+    "nagios": ["/usr/lib/nagios/plugins", "/usr/lib64/nagios/plugins"],
+    "stonith": [FENCE_AGENT_DIR, "/usr/lib64/stonith/plugins", "/usr/lib/stonith/plugins"],
+}
 CHECK_AGENT_PATH = f"{AGENT_DIR}/steadfast/check"
 CLOUD_AGENT_PATH = f"{AGENT_DIR}/steadfast/cloud-address"
 LINK_FENCE_AGENT_PATH = f"{FENCE_AGENT_DIR}/fence_steadfast_link"
@@ -104,8 +112,7 @@ def complete_layout(values: Mapping[str, Any]) -> Layout:
     return select_keys(Layout, chosen)
 
 
-def get_agent_path(agent: str) -> str:
-    """Return the program of an agent such as ``ocf:heartbeat:IPaddr2``; '' for a systemd unit."""
+def list_agent_paths(agent: str) -> list[str]:
+    """Return where the program of an agent such as ``ocf:heartbeat:IPaddr2`` is looked for; none for a systemd unit."""
     standard, *names = agent.split(":")
-    directory = {"ocf": AGENT_DIR, "stonith": FENCE_AGENT_DIR, "lsb": "/etc/init.d"}.get(standard)
-    return os.path.join(directory, *names) if directory else ""
+    return [os.path.join(directory, *names) for directory in AGENT_DIRS.get(standard, ())]

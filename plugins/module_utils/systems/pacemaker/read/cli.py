@@ -27,7 +27,7 @@ from ....trust.commands import describe_unsafe_command
 from ....trust.files import format_refusal
 from ..config.cib.agents import Agent, parse_metadata
 from ..config.cib.elements import complete_unit_name, to_text
-from ..config.layout import Layout, get_agent_path, get_cib_path
+from ..config.layout import Layout, get_cib_path, list_agent_paths
 from ..config.status import Status
 from .status import Move, parse_moves, parse_status, parse_tool_output
 
@@ -88,9 +88,9 @@ class Cli:
         # Pacemaker invents metadata for any unit name
         if name.startswith("systemd:") and not self.has_unit(name.removeprefix("systemd:")):
             return None
-        path = get_agent_path(name)
-        if path and (reason := describe_unsafe_command([path])):
-            raise HostError(format_refusal(f"Pacemaker runs the agent {name}", reason))
+        for path in list_agent_paths(name):
+            if reason := describe_unsafe_command([path]):
+                raise HostError(format_refusal(f"Pacemaker runs the agent {name}", reason))
         code, output, _error_output = self.run(["crm_resource", f"--show-metadata={name}"])
         return parse_metadata(name, output) if code == 0 and "<resource-agent" in output else None
 

@@ -84,7 +84,7 @@ def describe_files(node: Node, state: State, text: str, cib: Optional[Element]) 
     if cib is None:
         files["not_checked"].append("resources and fencing, because this node has no CIB")
         return files
-    files["findings"] += [finding.to_data() for finding in check_root_commands(cib)]
+    files["findings"] += [finding.to_data() for finding in check_root_commands(cib, state["layout"])]
     for pair in cib.findall("configuration//nvpair"):
         if is_secret(pair.get("name", "")):
             node.hide(pair.get("value", ""))
