@@ -13,6 +13,7 @@ major_changes:
 security_fixes:
   - heartbeat, keepalived, pacemaker - the owner of a script became root if a check or a ``cloud_address`` ran it by an interpreter or a wrapper, as in
     ``/bin/sh /opt/app/check.sh``. So did the owner of the interpreter in a ``#!`` line. One rule now judges the whole command. See ``SECURITY.md``.
+  - pacemaker - that rule also judges agents of the classes ``service`` and ``nagios``, fence agents such as ``external/ssh``, alerts, and checks of ``hacluster``.
   - heartbeat - the daemon asks that rule before each script of a service, fence agent, hook and ``respawn`` command, too.
   - keepalived - while a health check failed on all nodes, any host could take the VIP from them with packets of IP protocol 51.
     ``health_checks`` and ``arp_check`` now believe only the members, and listen to AH only if the instance uses it.
@@ -58,6 +59,7 @@ breaking_changes:
   - >-
     node - the role no longer checks the systems that follow it. So a chore may be done before the plan of a system refuses, and ``--check`` says
     "not checked" for what depends on a pending chore.
+  - pacemaker - the playbook no longer plans the cluster twice. So it may install and start qnetd before the plan of the cluster refuses.
   - node - the role no longer makes the settings of a system. A task of yours that needs them has to come after the role of that system.
   - >-
     node - ``node_members`` are now the host's own clusters in the inventory, whichever roles the play has. If you name a cluster's group only beside
@@ -66,6 +68,14 @@ breaking_changes:
     node - with ``node_manage_ssh_trust``, a member's key is no longer accepted from an address that only the variables of a system name, such as a
     second link of corosync.
   - The firewall closes for former members and ports at the end of the system's role, and no longer by a handler at the end of the play.
+  - The filters ``node_other_sources`` and ``node_ipv6_sources`` are gone. They served only the variables of the roles.
+  - >-
+    The modules ``cluster_health`` and ``cluster_state`` are internal now. Use ``SYSTEM_info``, or ``tasks_from: verify``. Do not rely on their options and
+    results ``absent``, ``baseline``, ``expected``, ``last``, ``msg``, ``notes``, ``parts``, ``problems``, ``state``, ``strict``, ``verdict`` and ``wait``.
+  - cluster - the role no longer takes ``cluster_system`` and ``cluster_tasks``. Use the role of the system.
+  - >-
+    keepalived, pacemaker - the programs ``steadfast-run``, ``steadfast-check``, ``steadfast-arp-check``, ``steadfast-firewall-check``, ``check``,
+    ``cloud-address``, ``link``, ``fence-link``, ``start-guard`` and ``root-trust`` are no templates any more. A template of yours with such a name is not used.
   - node_info - the option ``wait`` and the result ``problems`` are gone. Use the playbook ``node_verify``.
   - heartbeat, keepalived, pacemaker - a run is refused while another user can change a script that root runs. Give it another user, or copy it.
   - heartbeat - the Python package in ``heartbeat.pyz`` is now ``module_utils.daemon``. Correct your scripts if they import it.

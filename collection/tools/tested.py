@@ -26,7 +26,7 @@ COLUMNS = {
     "verbs": ("verbs",),
     "fault matrix": ("matrix",),
     "adoption": ("estates",),
-    "upgrade from 1.0.0": ("upgrade",),
+    "upgrade from the last release": ("upgrade",),
 }
 #: how the name of a single test begins -> its column. The first that fits counts.
 PART_COLUMNS = {
@@ -35,7 +35,7 @@ PART_COLUMNS = {
     "molecule/": "long list",
     "tests/matrix/": "fault matrix",
     "tests/estates/": "adoption",
-    "tests/upgrade/": "upgrade from 1.0.0",
+    "tests/upgrade/": "upgrade from the last release",
 }
 SYSTEMS = {
     "heartbeat": "heartbeat",

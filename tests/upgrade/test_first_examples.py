@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""1.0.0 builds the first example of its own page. Then this version runs on it, while a client watches.
+"""2.0.0 builds the first example of its own page. Then this version runs on it, while a client watches.
 
 The porting guide asks for no change of these inventories, so they get none. The tests of a system share one upgrade,
 and the last one removes the cluster. With ``STEADFAST_KEEP=1`` the machines stay.
@@ -30,11 +30,11 @@ DATA_NODES = {"redis_cluster": "db1", "elasticsearch": "es1", "tomcat": "lb1"}
 #: system -> its units -> whether the porting guide says that they restart
 RESTARTS = {
     "heartbeat": {"heartbeat": True},
-    "keepalived": {"keepalived": False, "nginx": False},
-    "redis_cluster": {"steadfast-redis@7000": True, "steadfast-redis@7001": True},
-    "tomcat": {"steadfast-tomcat@main": True, "apache2": False},
+    "keepalived": {"keepalived": True, "nginx": False},
+    "redis_cluster": {"steadfast-redis@7000": False, "steadfast-redis@7001": False},
+    "tomcat": {"steadfast-tomcat@main": False, "apache2": False},
     "pacemaker": {"corosync": False, "pacemaker": False, "nginx": False},
-    "elasticsearch": {"elasticsearch": True},
+    "elasticsearch": {"elasticsearch": False},
 }
 _BASE = "/var/lib/steadfast-tomcat/instances/main"
 #: system -> a node, a file of the operator, and one of the role beside it
@@ -90,13 +90,13 @@ class Upgrade:
 
 
 def read_budget_ms(example: FormerExample) -> int:
-    """Return the budget with which 1.0.0 has tested a planned stop on the serving node of this example."""
+    """Return the budget with which 2.0.0 has tested a planned stop on the serving node of this example."""
     matrix = json.loads((example.release / "tests" / "matrix" / f"{example.system}.json").read_text(encoding="utf-8"))
     return int(matrix["daemon-stop/serving"]["steps"][0]["budget_ms"])
 
 
 def list_probes(example: FormerExample) -> list[dict[str, object]]:
-    """Those that write wait as long as in the drills of 1.0.0."""
+    """Those that write wait as long as in the drills of 2.0.0."""
     addresses = [example.get_address(node) for node in example.nodes]
     if example.system == "redis_cluster":
         keys = {"name": "keys", "kind": "redis", "target": addresses[0], "port": 7000, "timeout_ms": 1000}
@@ -206,6 +206,9 @@ def test_only_the_announced_units_have_restarted(upgrade: Upgrade) -> None:
     starts = read_starts(upgrade.example)
     restarts = {(unit, start != starts[node, unit]) for (node, unit), start in upgrade.starts.items() if start}
     assert restarts == set(RESTARTS[upgrade.example.system].items())
+    plan = upgrade.previews[-1][1].partition("clients will notice")[2]
+    for node in {node for (node, unit), start in upgrade.starts.items() if start != starts[node, unit]}:
+        assert re.search(rf"(?m)^{node}\b.*\brestart", plan), plan
 
 
 def test_the_next_run_changes_nothing(upgrade: Upgrade) -> None:

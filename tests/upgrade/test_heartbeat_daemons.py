@@ -65,8 +65,8 @@ class MixedPair(Cluster):
 
 
 @pytest.fixture(params=list(CASES))
-def pair(request: pytest.FixtureRequest, tmp_path: Path, former_release: Path) -> Iterator[MixedPair]:
-    cluster = MixedPair(tmp_path, former_release, request.param)
+def pair(request: pytest.FixtureRequest, tmp_path: Path, first_release: Path) -> Iterator[MixedPair]:
+    cluster = MixedPair(tmp_path, first_release, request.param)
     try:
         cluster.join(*cluster.nodes)
         assert [node.status()["version"].startswith("1.0.0") for node in cluster.nodes] == [True, False]
