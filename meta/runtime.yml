@@ -8,7 +8,7 @@ requires_ansible: ">=2.16.0"
 plugin_routing:
   # The arguments of these modules may contain secrets.
   modules:
-    cluster_units: {action_plugin: steadfast.ha.hide_arguments}
+    cluster_check: {action_plugin: steadfast.ha.hide_arguments}
     drill_fault: {action_plugin: steadfast.ha.hide_arguments}
     drill_probe: {action_plugin: steadfast.ha.hide_arguments}
     elasticsearch_step: {action_plugin: steadfast.ha.hide_arguments}

@@ -10,20 +10,6 @@
     __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'pacemaker') }}"
     __target_has_tags: true
 
-- name: Check the cluster before qnetd is changed
-  hosts: &with_qnetd "{{ query('steadfast.ha.cluster_hosts', 'pacemaker') if groups[qnetd | default('pacemaker_qnetd')] | default([]) else 'all:!all' }}"
-  # qnetd may not be able to sign a certificate yet.
-  check_mode: true
-  vars:
-    __cluster_is_own_playbook: true
-    pacemaker_group: "{{ lookup('steadfast.ha.cluster_group', 'pacemaker') }}"
-    __cluster_is_trial: true
-  become: true
-  gather_facts: true
-  tasks:
-    - name: Plan the cluster, and print only a refusal
-      ansible.builtin.import_role: {name: steadfast.ha.pacemaker, rolespec_validate: false}
-
 - name: Set up qnetd
   hosts: &qnetd >-
     {{ 'all:!all' if query('steadfast.ha.cluster_hosts', 'pacemaker') == ['all:!all']
@@ -61,10 +47,15 @@
   gather_facts: false
   vars:
     __members: "{{ query('ansible.builtin.inventory_hostnames', *query('steadfast.ha.cluster_hosts', 'pacemaker')) }}"
-  roles:
-    - role: steadfast.ha.node
+    node_members: "{{ ansible_play_hosts_all + __members }}"
+  tasks:
+    - name: Run the role node, if it has chores
+      ansible.builtin.import_tasks: tasks/chores.yml
+
+    - name: Open the port of qnetd
+      ansible.builtin.import_role: {name: steadfast.ha.pacemaker, tasks_from: qnetd_port, rolespec_validate: false}
+      tags: [always]
       vars:
-        node_members: "{{ ansible_play_hosts_all + __members }}"
         # Other clusters may use this qnetd, too. It tells them apart by their names.
         __node_cluster_names:
           qnetd: "{{ __members | map('extract', hostvars) | map(attribute='__cluster_host.params.cluster_name', default='') | select | list }}"
@@ -77,7 +68,7 @@
             from: "{{ __members }}"
 
 - name: Check the vote of the quorum device
-  hosts: *with_qnetd
+  hosts: "{{ query('steadfast.ha.cluster_hosts', 'pacemaker') if groups[qnetd | default('pacemaker_qnetd')] | default([]) else 'all:!all' }}"
   become: true
   gather_facts: false
   tasks:

@@ -14,6 +14,6 @@
     name: steadfast.ha.node
     rolespec_validate: false
   vars:
-    __node_leaves_settings: true
+    __cluster_node_scope: chores
   when: __node_chores.has_chores | default(false)
   tags: [always]

@@ -89,9 +89,6 @@ class ActionModule(StepAction):
             warnings += [*plan.possible_refusals, *settings.describe_unchecked(postponed)]
         run = RunPlan(self, cluster, decision, settings, self._history)
         require_install_tag(self, run.install_steps)
-        # Before qnetd is changed, its cluster is only checked.
-        if "__cluster_is_trial" in self.task_vars:
-            return {}
         run.print(warnings, files, self._secrets)
         return run.describe(has_postponed_checks=bool(postponed))
 

@@ -11,6 +11,7 @@ from typing import Any, ClassVar
 
 from ansible.errors import AnsibleError
 
+from ..module_utils.node.addresses import list_ipv6_sources, list_other_sources
 from ..module_utils.node.host_firewall import MANAGERS
 from ..module_utils.node.params import PlayInput
 from ..module_utils.node.scope import SETTINGS
@@ -150,7 +151,10 @@ class ActionModule(StepAction):
         play = prerequisites.describe_play(self, SETTINGS)
         try:
             needs = self.read_variable(f"__{name}_needs")
-            play["needs"][name] = {**needs, "names": self.read_variable(f"__{name}_names", [])}
+            sources = list_other_sources(self.task_vars["ansible_facts"], needs.get("targets", ()))
+            sources += list_ipv6_sources(self.task_vars["ansible_facts"], needs.get("vips", ()))
+            names = self.read_variable(f"__{name}_names", [])
+            play["needs"][name] = {**needs, "names": names, "sources": sources}
         except Exception as error:  # A template can raise anything.
             raise ValidationError(f"a variable of the role {name} is invalid: {error}") from None
         if self.host in self._variables[f"{name}_members"]:

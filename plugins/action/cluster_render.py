@@ -8,19 +8,18 @@ It must not run with ``run_once``: a template would then see the variables of th
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Sequence
-from typing import Any, Optional
+from collections.abc import Mapping, Sequence
+from typing import Any
 
-from ..module_utils.catalogue.facts import Machine
 from ..module_utils.catalogue.machine import build_query
 from ..module_utils.host.systemd import UnitReport
+from ..module_utils.node.validate import CheckRequest
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.render.templates import mask_diff
 from ..module_utils.pipeline.rendered_files import RenderedFile, mask_secrets
 from ..module_utils.pipeline.types import CommonState, CommonValidation, Host
 from ..module_utils.trust.files import format_refusal
-from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.steps import prerequisites
 from ..plugin_utils.steps.checks import NodeChecker
 from ..plugin_utils.steps.clients import ask_services
@@ -52,24 +51,31 @@ class ActionModule(StepAction):
                 result["node"] = prerequisites.render_node(self, checker)
         except ValidationError as error:
             return {"errors": [mask_secrets(message, [*secrets, *render.secrets]) for message in list_messages(error)]}
-        for warning in render.warnings:
-            print_warning(warning)
         if self.needs_step("validate") and not self.is_verifying:
             result.update(self._validate(checker, host, result))
+            result["validation"]["warnings"] += render.warnings
         return {**result, "_ansible_no_log": self.is_hidden}
 
     def _validate(self, checker: NodeChecker, host: Host[Any, Any, Any], rendered: FilesResult) -> FilesResult:
         """Let the node test the files. The validation shows no secret."""
         config = to_builtin(rendered["config"])
         validation: CommonValidation = checker.run(f"{self.system.name}_step", config=config)["validation"]
-        missing_programs = _test_units(checker, rendered["units"], validation)
-        self._check_directories(checker, config, validation)
+        request = self._describe_change(host, rendered, validation) if validation["is_pending"] else {}
+        report = checker.check_change(rendered.get("node"), request)
+        machine = None
+        missing_programs = []
+        if report:
+            missing_programs = _add_unit_reports(rendered["units"], report["units"], validation)
+            validation["errors"] += report["directory_errors"]
+            if machine := report["machine"]:
+                machine["clock"] = host.state["machine"]["clock"]
+                machine["machine_id"] = host.state["machine"]["machine_id"]
         if self.system.list_packages:
             checker.check_packages(self.system.list_packages(host.params, config, validation), validation)
         _mask_validation(validation, rendered["secrets"])
         return {
             "validation": validation,
-            "machine": self._read_machine(checker, host, config, validation),
+            "machine": machine,
             "missing_programs": missing_programs,
             "available_packages": checker.granted,
             "answers": ask_services(self, self._read_states),
@@ -79,33 +85,25 @@ class ActionModule(StepAction):
         results = {**HOST.collect(self.task_vars, set(hosts).difference(self.others)), **collect_others(self)}
         return {host: to_builtin(results[host]["state"]) for host in hosts if host in results}
 
-    def _read_machine(
-        self, checker: NodeChecker, host: Host[Any, Any, Any], config: object, validation: CommonValidation
-    ) -> Optional[Machine]:
-        """The state has the machine for the present files. New ones may have other names and ports."""
-        machine: Optional[Machine] = host.state.get("machine")
-        if machine is None or not validation["is_pending"]:
-            return None
-        members = self.system.list_planned_members(host.params, config, validation)
-        planned: Machine = checker.run("cluster_machine", members=build_query(members))["machine"]
-        return {**planned, "clock": machine["clock"], "machine_id": machine["machine_id"]}
-
-    def _check_directories(self, checker: NodeChecker, config: object, validation: CommonValidation) -> None:
-        """Add the directories that the change must not use to the validation."""
-        if not validation["is_pending"]:
-            return
+    def _describe_change(
+        self, host: Host[Any, Any, Any], rendered: FilesResult, validation: CommonValidation
+    ) -> CheckRequest:
+        config = to_builtin(rendered["config"])
+        request = CheckRequest(units={unit["path"]: unit["text"] for unit in rendered["units"]})
         footprint = build_footprint(self.system, HOST.get(self.task_vars), config)
         if footprint.needs:
-            arguments = {"system": self.system.name, "footprint": to_builtin(dataclasses.asdict(footprint))}
-            validation["errors"] += checker.run("cluster_record", step="check", **arguments)["errors"]
+            request["system"] = self.system.name
+            request["footprint"] = to_builtin(dataclasses.asdict(footprint))
+        # The state has the machine for the present files. New ones may have other names and ports.
+        if "machine" in host.state:
+            request["members"] = build_query(self.system.list_planned_members(host.params, config, validation))
+        return request
 
 
-def _test_units(checker: NodeChecker, units: Sequence[RenderedFile], validation: CommonValidation) -> list[str]:
+def _add_unit_reports(
+    units: Sequence[RenderedFile], reports: Mapping[str, UnitReport], validation: CommonValidation
+) -> list[str]:
     """Add what systemd says about the user's units to the validation. Return the programs that it misses."""
-    if not units or not validation["is_pending"]:
-        return []
-    texts = {unit["path"]: unit["text"] for unit in units}
-    reports: dict[str, UnitReport] = checker.run("cluster_units", units=texts)["reports"]
     missing_programs = []
     for unit in units:
         if unit["path"] in reports:

@@ -29,7 +29,7 @@ class ActionModule(StepAction):
         verdicts = to_builtin({name: verdict for entry in earlier for name, verdict in entry["verdicts"].items()})
         statistic: object = result
         # The role maintain goes on with this cluster.
-        if self.stage and {"__maintain_stage", "__cluster_is_trial"}.isdisjoint(self.task_vars):
+        if self.stage and "__maintain_stage" not in self.task_vars:
             release_locks(self.stage["hosts"])
             verdicts[self.stage["id"]] = ClusterVerdict(
                 system=self.system.name,

@@ -98,10 +98,11 @@ class ActionModule(StepAction):
             names=sorted({name for host in scope["hosts"] for name in members[host]["names"]}),
             error=format_list(NOTHING_CHANGED, scope["errors"]) if scope["errors"] else "",
             is_verifying=entry == "verify",
+            may_change=not (scope["errors"] or is_partial or entry == "verify"),
             needs_lock=not (
                 entry == "verify" or is_partial or self.is_check_mode or "__maintain_stage" in self.task_vars
             ),
         )
         if entry == "main" and self.tags == ["install", "verify"] and not (is_partial or scope["errors"]):
-            return [stage, {**stage, "is_verifying": True, "needs_lock": False}]
+            return [stage, {**stage, "is_verifying": True, "may_change": False, "needs_lock": False}]
         return [stage]

@@ -140,7 +140,7 @@ class ActionModule(ActionBase):
             "served": system.count_served(states[host])
             if system.count_served
             else len(system.list_served(states[host])),
-            "is_drained": bool(system.list_drained and host in system.list_drained(states)),
+            "is_drained": host in system.list_drained(states),
             "disabled_units": list(system.list_disabled_units(states[host])),
         }
         # verify only warns about such a node. But it has not come back, or a reboot would start it.

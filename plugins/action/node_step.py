@@ -94,10 +94,11 @@ class ActionModule(StepAction):
 
     def _read_host(self) -> HostResult:
         facts = self.gather_missing_facts(prerequisites.FACTS)
+        prerequisites.add_node_defaults(self)
         try:
             variables = prerequisites.resolve_node_variables(self)
-            if "__node_leaves_settings" in self.task_vars:
-                names = list(scope.CHORES)
+            if "__cluster_node_scope" in self.task_vars:
+                names = list(scope.CHORES if self.task_vars["__cluster_node_scope"] == "chores" else scope.SETTINGS)
             elif MEMBER.get(self.task_vars)["clusters"] and not self.is_own_playbook:
                 names = scope.choose_member_scope(variables)
             else:
@@ -123,4 +124,5 @@ class ActionModule(StepAction):
             node = prerequisites.render_node(self, checker)
         except ValidationError as error:
             return {"errors": list_messages(error)}
+        checker.check_change(node, {})
         return {"node": node, "available_packages": checker.granted, "errors": [], "_ansible_no_log": self.is_hidden}

@@ -4,8 +4,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping
-from typing import TypedDict
+from collections.abc import Callable, Collection, Iterable
+from typing import Any
 
 DOCUMENTATION = r"""
 name: cluster_failures
@@ -48,29 +48,20 @@ _value:
 """
 
 
-class TurnResult(TypedDict, total=False):
-    """What the last task of a turn has registered."""
-
-    failure: str
-    msg: str
-
-
-def list_failures(
-    hosts: Iterable[str],
-    play_hosts: Collection[str],
-    hostvars: Mapping[str, Mapping[str, str | TurnResult]],
-) -> list[str]:
+def list_failures(hosts: Iterable[str], play_hosts: Collection[str], hostvars: Any) -> list[str]:
     """Return the reasons, each once."""
+    # Ansible loads all filter files of the collection in each task.
+    from ..plugin_utils.steps.results import FAILURE, TURN
 
     def find_reason(host: str) -> str:
         if host not in play_hosts:
             return f"because {host} is unreachable or has failed"
-        result = hostvars[host].get("__cluster_turn_result")
-        reason = isinstance(result, Mapping) and (result.get("failure") or result.get("msg"))
+        result = hostvars[host].get(TURN.name) or {}
+        reason = result.get("failure") or result.get("msg")
         # Since ansible-core 2.19, a module that has crashed has no msg.
-        if not reason and isinstance(result, Mapping) and "failed_when_suppressed_exception" in result:
+        if not reason and "failed_when_suppressed_exception" in result:
             reason = "a module has crashed. Run again with -v to see which one"
-        return str(hostvars[host]["__cluster_failure"]) or (f"on {host}: {reason}" if reason else "")
+        return str(hostvars[host][FAILURE]) or (f"on {host}: {reason}" if reason else "")
 
     hosts_by_reason: dict[str, list[str]] = {}
     for host in hosts:

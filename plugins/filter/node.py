@@ -18,27 +18,9 @@ def list_own_addresses(*arguments: Any) -> list[str]:
     return addresses.list_own_addresses(*arguments)
 
 
-def list_ipv6_sources(*arguments: Any) -> list[str]:
-    """See the function of the same name in ``node/addresses.py``."""
-    from ..module_utils.node import addresses
-
-    return addresses.list_ipv6_sources(*arguments)
-
-
-def list_other_sources(*arguments: Any) -> list[str]:
-    """See the function of the same name in ``node/addresses.py``."""
-    from ..module_utils.node import addresses
-
-    return addresses.list_other_sources(*arguments)
-
-
 class FilterModule:
     """The filters of this file."""
 
     def filters(self) -> dict[str, Callable[..., object]]:
         """Return each filter by its name."""
-        return {
-            "node_own_addresses": list_own_addresses,
-            "node_ipv6_sources": list_ipv6_sources,
-            "node_other_sources": list_other_sources,
-        }
+        return {"node_own_addresses": list_own_addresses}

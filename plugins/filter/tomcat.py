@@ -50,17 +50,15 @@ def tomcat_ports(entries: Sequence[InstanceEntry], first_ports: Attributes, step
 
 
 def tomcat_balancer_addresses(names: Sequence[str], hostvars: Mapping[str, Mapping[str, Sequence[str]]]) -> list[str]:
-    """Return the ``mod_jk_addresses`` of each balancer, or its name, which the role node resolves."""
+    """Return the ``mod_jk_addresses`` of each balancer, or its name, which the firewall resolves."""
     declared = [(hostvars.get(name) or {}).get("mod_jk_addresses") or [name] for name in names]
     return [str(source) for entry in declared for source in (entry.split(",") if isinstance(entry, str) else entry)]
 
 
-def tomcat_discovery(
-    hosts: Sequence[str], hostvars: Mapping[str, Mapping[str, HostResult]], params: Params | None
-) -> dict[str, bool | list[str]]:
+def tomcat_discovery(results: Sequence[HostResult], params: Params | None) -> dict[str, bool | list[str]]:
     """Return how tomcat_info has to read a cluster that the roles have not built; empty if the variables count."""
     # A host whose variables are invalid has no params and no state.
-    states: list[Variables] = [hostvars[host]["__cluster_host"].get("state", {}) for host in hosts]
+    states: list[Variables] = [result.get("state", {}) for result in results]
     has_members = not params or params["tomcats"] or params["balancers"]
     if has_members and not all(state.get("is_discovered") for state in states):
         return {}

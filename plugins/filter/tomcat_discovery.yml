@@ -9,16 +9,12 @@ DOCUMENTATION:
   author: the steadfast.ha authors (@steadfast-ha)
   description:
     - For the role tomcat. A cluster that the roles have not built is not judged by the variables.
-  positional: hostvars, params
+  positional: params
   options:
     _input:
-      description: The inventory names of the hosts whose state the role has read.
+      description: What M(steadfast.ha.cluster_read) has returned on each host.
       type: list
-      elements: str
-      required: true
-    hostvars:
-      description: The variable C(hostvars).
-      type: dict
+      elements: dict
       required: true
     params:
       description: The checked variables of this host, or none.
@@ -26,7 +22,7 @@ DOCUMENTATION:
       required: true
 
 EXAMPLES: |
-  result: "{{ [] | steadfast.ha.tomcat_discovery(hostvars, none) }}"
+  result: "{{ [] | steadfast.ha.tomcat_discovery(none) }}"
 
 RETURN:
   _value:

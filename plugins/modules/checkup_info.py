@@ -53,7 +53,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.checkup.readers impor
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.survey import read_survey
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT
 
 _HOST_LIMIT_S = 300
 

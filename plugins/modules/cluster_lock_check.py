@@ -13,11 +13,7 @@ version_added: 2.0.0
 description:
   - Internal. Another run can take a lock while the controller sleeps or is cut off.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller.
-    support: full
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 """
 
 EXAMPLES = r"""

@@ -29,11 +29,6 @@ options:
     description: See C(Footprint) in C(plugins/module_utils/uninstall/types.py).
     type: dict
     required: true
-  step:
-    description: V(check) changes nothing, and returns why the system cannot use its directories.
-    type: str
-    choices: [check, record]
-    default: record
 notes:
   - Needs root.
 """
@@ -45,49 +40,21 @@ EXAMPLES = r"""
     footprint: {packages: [corosync-qnetd]}
 """
 
-RETURN = r"""
-errors:
-  description: What the plan refuses.
-  type: list
-  elements: str
-  returned: with the step V(check)
-"""
-
 import os
-from collections.abc import Sequence
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
-from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.record import check_needs, record_system
+from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.record import record_system
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.types import Footprint
 
 
 def main() -> None:
     """Run the module."""
-    module = NodeModule(
-        argument_spec={
-            "system": {"type": "str", "required": True},
-            "footprint": {"type": "dict", "required": True},
-            "step": {"type": "str", "choices": ["check", "record"], "default": "record"},
-        },
-        supports_check_mode=True,
-    )
-    if os.geteuid():
-        module.fail_json(msg=NEEDS_ROOT)
+    spec = {"system": {"type": "str", "required": True}, "footprint": {"type": "dict", "required": True}}
+    module = NodeModule(argument_spec=spec, supports_check_mode=True)
     os.umask(0o022)
-
-    def run(command: Sequence[str]) -> tuple[int, str, str]:
-        return module.run_command([*ENV, *command])
-
-    footprint = Footprint(**module.params["footprint"])
-    try:
-        if module.params["step"] == "check":
-            module.exit_json(changed=False, errors=check_needs(module.params["system"], footprint))
+    with module.work_as_root(". Correct that, then run this again."):
         if not module.check_mode:
-            record_system(run, module.params["system"], footprint)
-    except (HostError, OSError) as error:
-        module.fail_json(msg=f"{error}. Correct that, then run this again.")
+            record_system(module.run_in_english, module.params["system"], Footprint(**module.params["footprint"]))
     # Otherwise a node that the plan leaves alone would count as changed.
     module.exit_json(changed=False)
 

@@ -13,11 +13,7 @@ version_added: 1.0.0
 description:
   - Internal. Only the result of the last host of the batch has O(msg). The others name that host.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller.
-    support: full
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
   msg:
     description: What is wrong, where, and what to do next.

@@ -67,18 +67,17 @@ paths:
 """
 
 import os
-from collections.abc import Sequence
 from typing import TypedDict
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.deletion import remove_if_empty
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError, Run
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError, Run
 from ansible_collections.steadfast.ha.plugins.module_utils.node import apply as node_apply
 from ansible_collections.steadfast.ha.plugins.module_utils.node import state as node_state
 from ansible_collections.steadfast.ha.plugins.module_utils.node.state_types import PlannedChange
 from ansible_collections.steadfast.ha.plugins.module_utils.node.types import State
 from ansible_collections.steadfast.ha.plugins.module_utils.node.uninstall import DIRECTORIES, plan_undo
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.tools import Tools
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall import apply, record
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.removal import Uninstall
@@ -169,15 +168,11 @@ def main() -> None:
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
     os.umask(0o022)
-
-    def run(command: Sequence[str]) -> tuple[int, str, str]:
-        return module.run_command([*ENV, *command])
-
     params = module.params
     step = "read" if module.check_mode else params["step"]
     footprint = Footprint(**params["footprint"])
     try:
-        module.exit_json(**run_step(run, step, params["system"], footprint, params["delete_data"]))
+        module.exit_json(**run_step(module.run_in_english, step, params["system"], footprint, params["delete_data"]))
     except (HostError, ValidationError, OSError) as error:
         advice = "" if step == "secrets" else ". Correct that, then run this again. It goes on where it has stopped."
         module.fail_json(msg=f"{error}{advice}")

@@ -13,11 +13,7 @@ version_added: 2.0.0
 description:
   - Internal. It prints text, whatever the callback is.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller.
-    support: full
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
   title:
     description: The heading of O(msg).

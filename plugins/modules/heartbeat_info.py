@@ -187,8 +187,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader impo
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.read.members import list_members
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.read.state import (
     Installation,

@@ -61,7 +61,6 @@ import os
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, run_checked
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.tools import Tools
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.validate import validate_node
 
@@ -111,9 +110,8 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    if os.geteuid():
-        module.fail_json(msg=NEEDS_ROOT)
-    _STEPS[module.params["step"]](module)
+    with module.work_as_root():
+        _STEPS[module.params["step"]](module)
 
 
 if __name__ == "__main__":

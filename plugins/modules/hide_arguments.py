@@ -14,11 +14,7 @@ description:
   - Internal. The roles of this collection use it.
   - C(meta/runtime.yml) routes modules with secret arguments here. Unlike with C(no_log), their errors stay readable.
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller.
-    support: full
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 """
 
 EXAMPLES = r"""

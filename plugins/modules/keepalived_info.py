@@ -258,8 +258,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine imp
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.read.members import list_members
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.read.state import Daemon, read_state
 

@@ -38,24 +38,16 @@ validation:
   returned: success
 """
 
-import os
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.change.validate import validate_node
 
 
 def main() -> None:
     """Run the module."""
     module = NodeModule(argument_spec={"config": {"type": "dict", "required": True}}, supports_check_mode=True)
-    if os.geteuid():
-        module.fail_json(msg=NEEDS_ROOT)
-
-    try:
+    with module.work_as_root():
         validation = validate_node(module.run_command, module.params["config"], module.check_mode)
-    except (HostError, OSError) as error:
-        module.fail_json(msg=str(error))
     module.exit_json(changed=False, validation=validation)
 
 

@@ -50,11 +50,11 @@ problems:
 """
 
 import os
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from typing import Optional
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.node import apply, rollback
 
 
@@ -73,10 +73,7 @@ def main() -> None:
     change = module.params["change"]
     step = module.params["step"]
     os.umask(0o022)
-
-    def run(command: Sequence[str]) -> tuple[int, str, str]:
-        return module.run_command([*ENV, *command])
-
+    run = module.run_in_english
     steps: dict[str, Callable[[], Optional[list[str]]]] = {
         "apply": lambda: apply.apply_change(run, change),
         "record": lambda: apply.record_begin(change),

@@ -125,7 +125,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.paths import (
     open_directory,
     open_parent,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT
 
 
 class Diff(TypedDict, total=False):

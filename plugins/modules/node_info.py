@@ -43,24 +43,16 @@ time:
   sample: {source: 192.0.2.1, offset: 0.0002}
 """
 
-import os
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import ENV, HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.node.state import read_state
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
 
 
 def main() -> None:
     """Run the module."""
     module = NodeModule(argument_spec={"requested": {"type": "dict", "default": {}}}, supports_check_mode=True)
-    if os.geteuid():
-        module.fail_json(msg=NEEDS_ROOT)
-    try:
-        node = read_state(lambda command: module.run_command([*ENV, *command]), module.params["requested"])
-    except (HostError, OSError) as error:
-        module.fail_json(msg=str(error))
-    module.exit_json(changed=False, **node)
+    with module.work_as_root():
+        module.exit_json(changed=False, **read_state(module.run_in_english, module.params["requested"]))
 
 
 if __name__ == "__main__":

@@ -237,8 +237,8 @@ from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader impo
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
 from ansible_collections.steadfast.ha.plugins.module_utils.host.limits import limit_time
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, poll
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT, ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError, poll
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.arguments import (
     CONNECTION_OPTIONS,
     NODES_OPTION,

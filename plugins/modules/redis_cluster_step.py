@@ -44,8 +44,7 @@ from collections.abc import Callable
 from typing import Optional
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import NEEDS_ROOT
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change import apply
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.instance import change
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.instance.sandbox import (

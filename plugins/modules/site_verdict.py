@@ -13,11 +13,7 @@ version_added: 2.0.0
 description:
   - Internal. The last step of the playbooks C(verify) and C(site).
 author: the steadfast.ha authors (@steadfast-ha)
-extends_documentation_fragment: steadfast.ha.reading
-attributes:
-  action:
-    description: Runs on the controller.
-    support: full
+extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
   title:
     description: The name of the playbook, for the heading.

@@ -24,7 +24,7 @@ ROLES = {
 }
 _FACTS = {"os_family": "Debian", "distribution": "Debian", "distribution_major_version": "12", "interfaces": []}
 _NODE = {**node_platforms.build_state("Debian 12"), "files": {}, "is_container": True, "is_nft_refused": True}
-_COMMON_RESULTS = {"setup": {"ansible_facts": _FACTS}, "cluster_record": {"errors": []}, "node_info": _NODE}
+_COMMON_RESULTS = {"setup": {"ansible_facts": _FACTS}, "node_info": _NODE}
 #: Linear growth: a host costs no more in a large run than in a smaller one. The fifth is for noise.
 LIMIT = 1.2
 #: In a process of its own, because the peak of memory is that of all earlier children.

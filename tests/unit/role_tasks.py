@@ -124,7 +124,7 @@ class _Walk:
             for reference in task.references:
                 assert _holds(f"{reference} is defined", variables), f"'{task.name}' reads the undefined {reference}"
             if task.turn_file:
-                self._run_turns(_JINJA.from_string(task.turn_file).render(variables))
+                self._run_turns(task.turn_file)
                 names.append("rolling")
             elif task.file:
                 names += self._include(task.file, variables)

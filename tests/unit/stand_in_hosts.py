@@ -33,6 +33,11 @@ def list_hosts(count: int) -> Hosts:
     return {f"n{number}": f"192.0.2.{number}" for number in range(1, count + 1)}
 
 
+def build_check(machine: Any) -> dict[str, Any]:
+    """Return the result of cluster_check if all tests pass."""
+    return {"report": {"findings": [], "tool_errors": [], "units": {}, "machine": machine, "directory_errors": []}}
+
+
 def _build_machine(host: str) -> Any:
     return build_machine(host, int(host[1:]) - 10)
 
@@ -75,7 +80,7 @@ def build_redis(hosts: Hosts, write_error: str = "") -> StandIns:
         results = {
             "redis_cluster_info": state,
             "redis_cluster_step": {"validation": redis_world.make_validation(instances=instances, is_pending=True)},
-            "cluster_machine": {"machine": state["machine"]},
+            "cluster_check": build_check(state["machine"]),
         }
         yield variables, results
 
@@ -101,7 +106,7 @@ def build_elasticsearch(hosts: Hosts) -> StandIns:
         results = {
             "elasticsearch_info": _build_elasticsearch_state(host, hosts),
             "elasticsearch_step": {"validation": {**VALIDATION, **validations[host]}},
-            "cluster_machine": {"machine": _build_machine(host)},
+            "cluster_check": build_check(_build_machine(host)),
         }
         yield {"version": "7.17.28", "address": address}, results
 

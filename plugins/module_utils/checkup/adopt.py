@@ -32,7 +32,7 @@ def adopt_cluster(estate: Estate, facts: Facts[Any, Any]) -> Adoption:
     exports = {member.label: _get_export(estate, facts.system, member) for member in facts.members}
     raise_errors(group_by_message({label: [export] for label, export in exports.items() if isinstance(export, str)}))
     try:
-        adoption = system.adopt(facts, exports) if system.adopt else Adoption(facts.system)
+        adoption = system.adopt(facts, exports)
     except ValidationError:
         raise
     except Exception as error:  # A user's process can answer anything. The other clusters are still written.

@@ -5,11 +5,13 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 
 from ansible.module_utils.basic import AnsibleModule
 
 from ..trust.commands import describe_unsafe_command
+from .process import ENV, NEEDS_ROOT, HostError
 
 
 class NodeModule(AnsibleModule):  # type: ignore[misc, unused-ignore]  # ansible-core publishes no types
@@ -24,3 +26,17 @@ class NodeModule(AnsibleModule):  # type: ignore[misc, unused-ignore]  # ansible
             return 126, "", f"it is not run as root, because {reason}"
         result: tuple[int, str, str] = super().run_command(list(args), expand_user_and_vars=False, **options)
         return result
+
+    def run_in_english(self, command: Sequence[str]) -> tuple[int, str, str]:
+        """See ``ENV``."""
+        return self.run_command([*ENV, *command])
+
+    @contextmanager
+    def work_as_root(self, advice: str = "") -> Iterator[None]:
+        """Fail without root, and at a HostError or OSError. ``advice`` follows its message."""
+        if os.geteuid():
+            self.fail_json(msg=NEEDS_ROOT)
+        try:
+            yield
+        except (HostError, OSError) as error:
+            self.fail_json(msg=f"{error}{advice}")

@@ -15,6 +15,8 @@ Run = Callable[[Sequence[str]], "tuple[int, str, str]"]
 
 #: In front of each command: for English output, and for an exit code if the program is missing.
 ENV = ("env", f"PATH={PATH}", "LC_ALL=C")
+#: The message of a module that was run without root.
+NEEDS_ROOT = "This needs root on the node: write 'become: true' into the play, or add --become to the command"
 _ResultT = TypeVar("_ResultT")
 
 

@@ -40,10 +40,12 @@ def list_own_addresses(facts: Variables, cluster_address: str = "") -> list[str]
 def list_ipv6_sources(facts: Variables, vips: Iterable[object]) -> list[str]:
     """Return what IPv6 packets come from: of each interface, the first global and the link-local address.
 
-    ``vips`` may have a prefix length. An interface with nothing but a link-local address is left out, because those
-    of containers come and go.
+    ``vips`` may have a prefix length. Without one of IPv6, there are no such packets. An interface with nothing but
+    a link-local address is left out, because those of containers come and go.
     """
     moving = {ip_address(text) for vip in vips if is_address(text := str(vip).partition("/")[0])}
+    if not any(address.version == 6 for address in moving):
+        return []
     first: dict[tuple[str, bool], str] = {}
     configured: set[str] = set()
     for device, text in _list_unlabelled(facts):

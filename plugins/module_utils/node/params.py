@@ -48,8 +48,8 @@ class PlayInput(TypedDict):
     #: see ``Params``
     scope: list[str]
     #: system -> its ``__SYSTEM_needs``: sysctl, selinux_booleans, selinux_ports, selinux_contexts, selinux_rules, time,
-    #: watchdog, the addresses that it sends from, firewall (see ``_FirewallNeeds``), the names (or addresses) by which
-    #: it finds members, and own_name if it looks up the name of its host
+    #: watchdog, the addresses that it sends from, the targets and vips that add more such sources, firewall (see
+    #: ``_FirewallNeeds``), the names (or addresses) by which it finds members, and own_name if it looks that up
     needs: dict[str, Variables]
     #: system -> the members, for each cluster of this host
     clusters: dict[str, list[str]]
@@ -355,7 +355,8 @@ def _parse_role_needs(role: str, declared: Variables) -> Needs:
     if _to_bool(role, declared.get("watchdog")):
         needs["watchdog"] = ["softdog"]
     # A system may also give host names.
-    sources = [str(entry).partition("/")[0] for entry in _to_list(declared.get("addresses"))]
+    entries = [*_to_list(declared.get("addresses")), *declared.get("sources", ())]
+    sources = [str(entry).partition("/")[0] for entry in entries]
     if addresses := list(filter(is_address, sources)):
         needs["addresses"] = addresses
     return needs

@@ -9,9 +9,6 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
-#: The message of a module that was run without root.
-NEEDS_ROOT = "This needs root on the node: write 'become: true' into the play, or add --become to the command"
-
 _CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0a-\x1f\x7f]")
 #: Lists whose names are only labels: one agent with other arguments, one service on several ports.
 _LISTS_WITH_LABELS = ("services", "firewall_openings")

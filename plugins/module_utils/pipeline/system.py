@@ -84,7 +84,14 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     logs: str
     #: Return the variables with which the role builds a cluster that a check-up has found. It gets the result of
     #: ``Reader.read_export`` for each ``Member.label``.
-    adopt: Optional[Callable[[Facts[Any, Any], Mapping[str, Any]], Adoption]] = None
+    adopt: Callable[[Facts[Any, Any], Mapping[str, Any]], Adoption]
+    #: Return what a drill has to know: who serves, what a client asks, and how long each fault may hurt.
+    describe_drill: Callable[[DrillQuery[StateT]], Profile]
+    #: Return the hosts that are drained, by the verb or by hand.
+    list_drained: Callable[[Mapping[str, StateT]], Sequence[str]]
+    #: For the verb uninstall: return what the system brings to a host, from its variables without prefix, its params,
+    #: and its rendered files if there are any.
+    describe_footprint: Callable[[Any, ParamsT, Optional[ConfigT]], Footprint]
     #: Return the variables beside ``target`` that drill, verify and backup need for such a cluster. Best is none.
     list_variables: Optional[Callable[[Facts[Any, Any]], Mapping[str, str]]] = None
     #: validate: return the packages that this run would install on a node. The package manager is asked for them.
@@ -95,8 +102,6 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     list_client_ports: Optional[Callable[[StateT], Sequence[Endpoint]]] = None
     #: For verify, if the state module does not compare them: return what a running node lacks of its variables.
     list_missing: Optional[Callable[[ParamsT, StateT], Sequence[str]]] = None
-    #: Return what a drill has to know: who serves, what a client asks, and how long each fault may hurt.
-    describe_drill: Optional[Callable[[DrillQuery[StateT]], Profile]] = None
     #: the playbooks ``SYSTEM_VERB``, by the names in ``verbs.VARIABLES``
     verbs: Mapping[str, Verb[ParamsT, StateT, ValuesT, ConfigT, ValidationT]] = field(default_factory=dict)
     #: For maintain, if ``list_served`` does not say it: return how much a node serves. 0 means that it is idle.
@@ -105,11 +110,6 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     list_disabled_units: Callable[[StateT], Sequence[str]] = lambda _state: ()
     #: For systems with several daemons on a node: return the names of those that were stopped by hand.
     list_stopped: Optional[Callable[[Mapping[str, StateT]], Iterable[str]]] = None
-    #: Return the hosts that are drained, by the verb or by hand.
-    list_drained: Optional[Callable[[Mapping[str, StateT]], Sequence[str]]] = None
-    #: Return what the system brings to a host, from its variables without prefix, its params, and its rendered files
-    #: if there are any. With this, the system has the verb uninstall.
-    describe_footprint: Optional[Callable[[Any, ParamsT, Optional[ConfigT]], Footprint]] = None
     #: other roles whose variables belong to this system; they keep their prefix
     other_roles: Sequence[str] = ()
     #: subsets of facts that the role's defaults use; they are gathered if the play has not done so
@@ -119,9 +119,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
 
     def __post_init__(self) -> None:
         """Add the verb that is the same for all systems."""
-        if self.describe_footprint:
-            verbs = {**self.verbs, "uninstall": Verb(lambda cluster: plan_uninstall(self.name, cluster))}
-            object.__setattr__(self, "verbs", verbs)
+        verbs = {**self.verbs, "uninstall": Verb(lambda cluster: plan_uninstall(self.name, cluster))}
+        object.__setattr__(self, "verbs", verbs)
 
 
 #: A system of any type. The pipeline passes the data between its steps without looking at the system's own keys.

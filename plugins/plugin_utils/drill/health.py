@@ -75,7 +75,7 @@ def _assess_states(system: AnySystem, query: DrillQuery[Any], acceptance: Accept
     served = {node: system.list_served(state) for node, state in query.states.items()}
     holders = [node for node, names in served.items() if (query.vip in names if query.vip else names)]
     try:
-        profile = system.describe_drill(query) if system.describe_drill else None
+        profile = system.describe_drill(query)
     except ValidationError as error:
         return Assessment(holders=holders, profile_error=str(error))
     return Assessment(holders=holders, profile=profile)

@@ -10,7 +10,8 @@ import shlex
 from ansible.errors import AnsibleActionFail
 from ansible.plugins.action import ActionBase
 
-from ...module_utils.pipeline.errors import NEEDS_ROOT, explain_missing_sudo
+from ...module_utils.host.process import NEEDS_ROOT
+from ...module_utils.pipeline.errors import explain_missing_sudo
 from .ansible_internals import hide_output
 
 _MARK = "steadfast-file-follows"

@@ -5,16 +5,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from typing import Optional
 
 from ansible.errors import AnsibleActionFail
 
 from ...module_utils.host.availability import Availability, PackageRequest
+from ...module_utils.node.validate import CheckReport, CheckRequest
 from ...module_utils.pipeline.errors import group_by_message
 from ...module_utils.pipeline.rendered_files import mask_secrets
 from ...module_utils.pipeline.types import AnyCluster, CommonValidation, Prerequisite
 from ..runtime.no_log import Result
 from ..variables.resolve import to_builtin
-from .results import FILES
+from .results import FILES, NodeFiles
 from .step import StepAction
 
 
@@ -36,6 +38,19 @@ class NodeChecker:
             message = " ".join(str(result[key]).strip() for key in ("msg", "module_stderr") if result.get(key))
             raise AnsibleActionFail(mask_secrets(message, self._secrets))
         return dict(to_builtin(result))
+
+    def check_change(self, node: Optional[NodeFiles], request: CheckRequest) -> Optional[CheckReport]:
+        """Run the tests of a system and of its settings in one call, if there are any. Add the latter to ``node``."""
+        if node:
+            request = {**request, "probes": node["config"]["probes"]}
+            request["installs_tool"] = "firewall" in node["config"]["changes"]
+        if not any(request.values()) and "members" not in request:
+            return None
+        report: CheckReport = self.run("cluster_check", host=self._action.host, **request)["report"]
+        if node:
+            node["validation"]["errors"] += report["tool_errors"]
+            node["validation"]["findings"] += report["findings"]
+        return report
 
     def check_packages(self, requests: Iterable[PackageRequest], validation: CommonValidation) -> None:
         """Add the packages that cannot be installed to the validation, and the other requests to the granted ones."""

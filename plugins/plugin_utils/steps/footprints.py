@@ -11,7 +11,7 @@ from ...module_utils.pipeline.system import AnySystem
 from ...module_utils.pipeline.types import AnyCluster
 from ...module_utils.uninstall.types import Footprint
 from ..variables.resolve import to_builtin
-from .results import HOST, HostResult
+from .results import HOST, Footprints, HostResult
 from .step import StepAction
 
 
@@ -20,12 +20,12 @@ def build_footprint(system: AnySystem, checked: HostResult, config: Any = None) 
     variables = to_builtin(checked["variables"])
     variables = {name.removeprefix(f"{system.name}_"): value for name, value in variables.items()}
     params = to_builtin(checked["params"])
-    footprint = system.describe_footprint(variables, params, config) if system.describe_footprint else Footprint()
+    footprint = system.describe_footprint(variables, params, config)
     openings = [opening["name"] for opening in variables["firewall_openings"] or ()]
     return dataclasses.replace(footprint, members=params["members"], openings=openings)
 
 
-def list_footprints(action: StepAction, cluster: AnyCluster) -> dict[str, object]:
+def list_footprints(action: StepAction, cluster: AnyCluster) -> Footprints:
     """Return host -> its footprint as plain data, with the VIPs and the packages of this plan."""
     system = action.system
     # These two have the VIPs of a user's template, too.
@@ -45,3 +45,13 @@ def list_footprints(action: StepAction, cluster: AnyCluster) -> dict[str, object
         )
         footprints[host] = to_builtin(dataclasses.asdict(footprint))
     return footprints
+
+
+def is_recorded(footprints: Footprints, recorded: Footprints) -> bool:
+    """Return whether an earlier plan of this run has had each entry."""
+    return all(
+        host in recorded and entry in recorded[host][key]
+        for host, footprint in footprints.items()
+        for key, entries in footprint.items()
+        for entry in entries
+    )

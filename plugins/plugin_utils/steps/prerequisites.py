@@ -101,7 +101,7 @@ def collect_nodes(action: StepAction) -> NodeCluster:
 
 
 def render_node(action: StepAction, checker: NodeChecker) -> NodeFiles:
-    """Return the changes of this node, and what its tests say about them. Raises ValidationError."""
+    """Return the changes of this node, with its packages checked. Raises ValidationError."""
     node: NodeResult = to_builtin(HOST.get(action.task_vars)["node"])
     values = to_builtin(VALUES.get(action.task_vars)["node"][action.host])
     config = render_config(Host(node["params"], node["state"], values))
@@ -113,11 +113,6 @@ def render_node(action: StepAction, checker: NodeChecker) -> NodeFiles:
         is_pending=bool(config["changes"]),
         diffs=config["diffs"],
     )
-    installs_tool = "firewall" in config["changes"]
-    if config["probes"] or installs_tool:
-        tested = checker.run("node_probe", host=action.host, probes=config["probes"], installs_tool=installs_tool)
-        validation["errors"] += tested["errors"]
-        validation["findings"] += tested["findings"]
     checker.check_packages(list_packages(node["params"], config), validation)
     return NodeFiles(config=config, validation=validation)
 

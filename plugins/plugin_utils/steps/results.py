@@ -22,6 +22,8 @@ from ...module_utils.pipeline.types import Arguments, CommonState, CommonValidat
 from ..runtime.ansible_internals import get_raw_variables
 
 _ResultT = TypeVar("_ResultT")
+#: host -> its ``Footprint`` as plain data
+Footprints = Mapping[str, Mapping[str, Sequence[object]]]
 
 
 class TaskResult(TypedDict, total=False):
@@ -78,6 +80,8 @@ class Stage(TypedDict):
     #: why the role cannot work with these hosts, or ''
     error: str
     is_verifying: bool
+    #: false with an error, with ``others``, and in verify
+    may_change: bool
     needs_lock: bool
 
 
@@ -172,8 +176,8 @@ class PlanResult(TaskResult, total=False):
     #: only for the role node: the clusters to lock
     clusters: Sequence[object]
     baseline: Baseline
-    #: host -> what the system brings to it, for an uninstall
-    footprints: Mapping[str, object]
+    #: what the system brings to each host, for an uninstall
+    footprints: Footprints
     #: the steps that this run has printed
     shown: list[str]
     #: packages, install, tools or settings -> the steps that the run will have done when that part ends
@@ -258,6 +262,10 @@ OTHER_HOSTS = Registered[Variables]("__cluster_other_hosts")
 VALUES = Registered[ValuesResult]("__cluster_values")
 FILES = Registered[FilesResult]("__cluster_files")
 PLAN = Registered[PlanResult]("__cluster_plan")
+#: the last task of a turn. With ``failure`` or ``msg``, the run stops.
+TURN = Registered[Variables]("__cluster_turn_result")
+#: the fact in which a rescue records why a turn has failed
+FAILURE = "__cluster_failure"
 #: what SYSTEM_info and node_info return in a health check
 STATE = Registered[CommonState]("__cluster_state")
 NODE_STATE = Registered[node_types.State]("__cluster_node_state")

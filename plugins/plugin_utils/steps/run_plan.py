@@ -19,7 +19,7 @@ from ...module_utils.pipeline.render.diffs import format_diffs
 from ...module_utils.pipeline.rendered_files import mask_secrets
 from ...module_utils.pipeline.types import AnyCluster
 from ..runtime.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, print_section, print_warning
-from .footprints import list_footprints
+from .footprints import is_recorded, list_footprints
 from .history import History
 from .results import FilesResult, PlanResult
 from .settings import Settings
@@ -46,15 +46,19 @@ class RunPlan:
 
     def print(self, warnings: Sequence[str], files: Mapping[str, FilesResult], secrets: Sequence[str]) -> None:
         """Print warnings, diffs, the health before the run, and the table of steps."""
-        for warning in (*warnings, *self._decision.list_warnings(), *self._decision.plan.warnings):
+        plan = self._decision.plan
+        if not (self._has_work or self._settings.chores):
+            # Verify and the check-up say what they cannot check of the running cluster.
+            warnings = [warning for warning in warnings if "not checked" not in warning]
+        for warning in (*warnings, *self._decision.list_warnings(), *plan.warnings):
             print_warning(mask_secrets(warning, secrets))
         title = f"Plan: {self._action.title}{', further steps' if self._history.last_plan else ''}"
         paragraphs = [] if self._history.last_plan else self._list_paragraphs(files)
         rows = merge_steps(self._history.select_new(self.install_steps))
         if "config" in self._action.tags:
-            steps = self._history.select_new(self._decision.plan.steps)
+            steps = self._history.select_new(plan.steps)
             rows += merge_steps(self._history.select_new(self._settings.plan.steps))
-            rows += steps if self._decision.plan.turns else merge_steps(steps)
+            rows += steps if plan.turns else merge_steps(steps)
             rows += merge_steps(self._history.select_new(self._settings.last_steps))
         elif paragraphs and (steps := self._list_config_steps()):
             paragraphs.append(f"{len(steps)} more steps are left out. They need the tag config.")
@@ -113,7 +117,7 @@ class RunPlan:
         return {
             **result,
             **self._history.add_plan([*self.install_steps, *self._list_config_steps()], parts),
-            "has_steps": has_steps and footprints != self._history.last_plan.get("footprints"),
+            "has_steps": has_steps and not is_recorded(footprints, self._history.last_plan.get("footprints", {})),
             "footprints": footprints,
             "node": self._settings.details,
             "installs": bool(plan.install_steps),

@@ -2,6 +2,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+- name: Stop if the change is refused
+  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
+  vars:
+    cluster_error: "{{ __cluster_plan.error }}"
+    cluster_stopping_hosts: "{{ __cluster_plan.hosts }}"
+  when: __cluster_plan.error | length > 0
+
 - name: Report the nodes that would change
   ansible.builtin.debug:
     msg: Without --check, the steps of the plan would change this node.

@@ -5,7 +5,7 @@
 # For verb.yml and verify.yml of a system, after their first task.
 - name: Run the verb or verify, for one cluster after the other
   ansible.builtin.include_tasks:
-    file: ../../cluster/tasks/{{ 'refuse_keyword.yml' if __cluster_member.keyword_error else 'each_cluster.yml' }}
+    file: ../../cluster/tasks/each_cluster.yml
     # A change must not go on after a refusal, or after a node has failed.
     apply: {tags: [always], ignore_errors: false, ignore_unreachable: false}
   when: __cluster_member is not skipped

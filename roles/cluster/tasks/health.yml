@@ -18,9 +18,12 @@
   register: __cluster_health
   run_once: true
 
-- name: Repeat the health check, or fail
-  ansible.builtin.include_tasks:
-    file: ../../cluster/tasks/{{ 'health.yml' if __cluster_health.verdict == 'again' else 'fail.yml' }}
-  when: __cluster_health.verdict in ['again', 'unhealthy']
+- name: Stop if the cluster is not healthy
+  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
     cluster_error: "{{ __cluster_health.msg }}"
+  when: __cluster_health.verdict == 'unhealthy'
+
+- name: Repeat the check, if the nodes have not settled
+  ansible.builtin.include_tasks: ../../cluster/tasks/health.yml
+  when: __cluster_health.verdict == 'again'

@@ -13,7 +13,7 @@
 
 - name: Plan, apply and verify, for one cluster after the other
   ansible.builtin.include_tasks:
-    file: ../../cluster/tasks/{{ 'refuse_keyword.yml' if __cluster_member.keyword_error else 'each_cluster.yml' }}
+    file: ../../cluster/tasks/each_cluster.yml
     # A change must not go on after a refusal, or after a node has failed.
     apply: {tags: [always], ignore_errors: false, ignore_unreachable: false}
   vars:

@@ -23,6 +23,5 @@
   run_once: true
 
 - name: Stop at a refusal, or begin the change
-  ansible.builtin.include_tasks:
-    file: ../../cluster/tasks/{{ 'refuse_plan.yml' if __cluster_plan.error else 'begin.yml' }}
+  ansible.builtin.include_tasks: ../../cluster/tasks/begin.yml
   when: __cluster_plan.error | length > 0 or __cluster_plan.has_steps

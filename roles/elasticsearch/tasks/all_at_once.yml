@@ -6,10 +6,6 @@
 - name: Check that the nodes that restart together have not joined the cluster meanwhile
   when: inventory_hostname in __cluster_plan.details.outside
   steadfast.ha.elasticsearch_info:
-    user: "{{ elasticsearch_user }}"
-    password: "{{ elasticsearch_password }}"
-    service_name: "{{ elasticsearch_service_name }}"
-    service_user: "{{ elasticsearch_service_user }}"
     expect: outside
     fail_on_problems: true
 

@@ -4,9 +4,5 @@
 
 - name: Allow shard allocation
   steadfast.ha.elasticsearch_node:
-    user: "{{ elasticsearch_user }}"
-    password: "{{ elasticsearch_password }}"
-    service_name: "{{ elasticsearch_service_name }}"
-    service_user: "{{ elasticsearch_service_user }}"
     state: open
   when: inventory_hostname == __cluster_plan.details.first

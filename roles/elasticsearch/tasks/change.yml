@@ -6,7 +6,11 @@
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
 - name: Stage the new files, and test them beside the running nodes
-  ansible.builtin.include_tasks: stage.yml
+  ansible.builtin.include_tasks: ../../cluster/tasks/together.yml
+  vars:
+    cluster_together_file: stage_node.yml
+    cluster_hosts: "{{ __cluster_plan.details.changing }}"
+    cluster_note: "{{ __cluster_plan.changes_so_far }}"
   when: __cluster_plan.details.changing | length > 0
 
 - name: Start or restart several nodes at once

@@ -8,6 +8,8 @@
 
 - name: Carry out the plan, and end the play if one host fails
   any_errors_fatal: true
+  module_defaults:
+    group/steadfast.ha.elasticsearch: "{{ __elasticsearch_login }}"
   block:
     - name: Install the user, Java, the downloads and the certificates
       ansible.builtin.include_tasks: install.yml

@@ -5,8 +5,6 @@
 # Another node is asked: this one may be the trouble.
 - name: Wait until the node can stop without a loss of shards or quorum
   steadfast.ha.elasticsearch_info:
-    user: "{{ elasticsearch_user }}"
-    password: "{{ elasticsearch_password }}"
     service_name: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.state.service_name }}"
     service_user: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.params.service_user }}"
     expect: stoppable
@@ -18,8 +16,6 @@
 
 - name: Limit shard allocation to primaries, and flush the indices
   steadfast.ha.elasticsearch_node:
-    user: "{{ elasticsearch_user }}"
-    password: "{{ elasticsearch_password }}"
     service_name: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.state.service_name }}"
     service_user: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.params.service_user }}"
     state: limited

@@ -4,10 +4,6 @@
 
 - name: Move all shards off the nodes that leave, and exclude them from master elections
   steadfast.ha.elasticsearch_node:
-    user: "{{ elasticsearch_user }}"
-    password: "{{ elasticsearch_password }}"
-    service_name: "{{ elasticsearch_service_name }}"
-    service_user: "{{ elasticsearch_service_user }}"
     state: drained
     names: "{{ __cluster_plan.details.leaving }}"
     voters: "{{ __cluster_plan.details.leaving_voters }}"
@@ -30,10 +26,6 @@
 
 - name: Clear the allocation and voting exclusions of the removed nodes
   steadfast.ha.elasticsearch_node:
-    user: "{{ elasticsearch_user }}"
-    password: "{{ elasticsearch_password }}"
-    service_name: "{{ elasticsearch_service_name }}"
-    service_user: "{{ elasticsearch_service_user }}"
     state: gone
     names: "{{ __cluster_plan.details.leaving }}"
     voters: "{{ __cluster_plan.details.leaving_voters }}"

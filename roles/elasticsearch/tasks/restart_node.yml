@@ -14,10 +14,6 @@
 
 - name: Wait until the node has joined the cluster
   steadfast.ha.elasticsearch_info:
-    user: "{{ elasticsearch_user }}"
-    password: "{{ elasticsearch_password }}"
-    service_name: "{{ elasticsearch_service_name }}"
-    service_user: "{{ elasticsearch_service_user }}"
     expect: joined
     wait: "{{ elasticsearch_settle_timeout }}"
   register: __elasticsearch_restarted
@@ -27,8 +23,6 @@
   block:
     - name: Let the other nodes replace its shards
       steadfast.ha.elasticsearch_node:
-        user: "{{ elasticsearch_user }}"
-        password: "{{ elasticsearch_password }}"
         service_name: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.state.service_name }}"
         service_user: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.params.service_user }}"
         state: open

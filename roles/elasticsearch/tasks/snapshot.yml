@@ -4,10 +4,6 @@
 
 - name: Wait until the snapshot is {{ __cluster_plan.details.state }}
   steadfast.ha.elasticsearch_snapshot:
-    user: "{{ elasticsearch_user }}"
-    password: "{{ elasticsearch_password }}"
-    service_name: "{{ elasticsearch_service_name }}"
-    service_user: "{{ elasticsearch_service_user }}"
     state: "{{ __cluster_plan.details.state }}"
     repository: "{{ __cluster_plan.details.repository }}"
     name: "{{ __cluster_plan.details.name }}"

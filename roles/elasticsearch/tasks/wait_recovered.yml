@@ -4,18 +4,10 @@
 
 - name: Allow shard allocation again
   steadfast.ha.elasticsearch_node:
-    user: "{{ elasticsearch_user }}"
-    password: "{{ elasticsearch_password }}"
-    service_name: "{{ elasticsearch_service_name }}"
-    service_user: "{{ elasticsearch_service_user }}"
     state: open
 
 - name: Wait until the shards have their copies again
   steadfast.ha.elasticsearch_info:
-    user: "{{ elasticsearch_user }}"
-    password: "{{ elasticsearch_password }}"
-    service_name: "{{ elasticsearch_service_name }}"
-    service_user: "{{ elasticsearch_service_user }}"
     expect: no_worse
     gate:
       known: "{{ __elasticsearch_before.unassigned | map(attribute='shard') | list }}"

@@ -10,7 +10,7 @@ __elasticsearch_names: ["{{ elasticsearch_address }}", "{{ elasticsearch_transpo
 __elasticsearch_needs:
   sysctl: "{{ elasticsearch_sysctl }}"
   selinux_rules: "{{ __elasticsearch_distribution.selinux_rules }}"
-  addresses: "{{ ansible_facts | steadfast.ha.node_other_sources([elasticsearch_transport_address]) }}"
+  targets: ["{{ elasticsearch_transport_address }}"]
   # Java looks it up at its start.
   own_name: "{{ ansible_facts.nodename | default('') }}"
   firewall:

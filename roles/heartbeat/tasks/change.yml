@@ -13,8 +13,14 @@
 - name: Change one node at a time
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
-    cluster_turn_file: "{{ 'migrate_node.yml' if __cluster_plan.details.migration else 'change_node.yml' }}"
-  when: __cluster_plan.turns | length > 0
+    cluster_turn_file: change_node.yml
+  when: __cluster_plan.turns | length > 0 and not __cluster_plan.details.migration
+
+- name: Migrate one node at a time
+  ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
+  vars:
+    cluster_turn_file: migrate_node.yml
+  when: __cluster_plan.turns | length > 0 and __cluster_plan.details.migration | length > 0
 
 - name: Remove the daemon after a return to Linux-HA
   ansible.builtin.include_tasks: migrate_clean.yml

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The results of the steps in plan.yml. Their keys are in plugins/module_utils/systems/heartbeat/types.py.
+# The results of the steps render and validate. Their keys are in plugins/module_utils/systems/heartbeat/types.py.
 __heartbeat_config: "{{ __cluster_files.config }}"
 __heartbeat_node: "{{ __cluster_files.validation }}"
 

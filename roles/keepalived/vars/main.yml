@@ -13,12 +13,10 @@ __keepalived_node: "{{ __cluster_files.validation }}"
 __keepalived_vip_entries: >-
   {{ (keepalived_instances | map(attribute='addresses', default=[]) | list + keepalived_instances | map(attribute='excluded_addresses', default=[]) | list)
      | flatten }}
-__keepalived_vips: >-
-  {{ __keepalived_vip_entries | select('string') | list + __keepalived_vip_entries | map(attribute='ip', default='') | map('string') | list }}
 __keepalived_needs:
-  addresses: >-
-    {{ keepalived_addresses.values() | flatten
-       + (ansible_facts | steadfast.ha.node_ipv6_sources(__keepalived_vips) if ':' in __keepalived_vips | join else []) }}
+  addresses: "{{ keepalived_addresses.values() | flatten }}"
+  vips: >-
+    {{ __keepalived_vip_entries | select('string') | list + __keepalived_vip_entries | map(attribute='ip', default='') | map('string') | list }}
   # The daemon watches the directory of its maintenance file. The policy of EL does not allow that for etc_t.
   selinux_contexts: "{{ {keepalived_config_dir: 'keepalived_var_run_t'} if ansible_facts.os_family | default('') == 'RedHat' else {} }}"
   firewall:

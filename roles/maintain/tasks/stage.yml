@@ -7,13 +7,7 @@
     __maintain_node: "{{ __maintain_stage.node }}"
   block:
     - name: Begin the stage {{ [__maintain_stage.name, __maintain_stage.system, __maintain_stage.node] | select | join(' ') }}
-      ansible.builtin.include_tasks:
-        file: >-
-          {{ role_path }}/tasks/{{ 'mark.yml' if __maintain_stage.name == 'mark'
-          else 'verb.yml' if __maintain_stage.name in ['drain', 'undrain']
-          else 'work.yml' if __maintain_stage.name == 'work'
-          else 'verify.yml' if __maintain_stage.name == 'verify'
-          else 'unmark.yml' }}
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/run_stage.yml"
       when: inventory_hostname in __maintain_stage.hosts
   rescue:
     - name: Record why the stage has failed

@@ -21,7 +21,13 @@
       when: __cluster_plan.prepares and __cluster_plan.node.new_networks | length > 0
 
     - name: Install packages
-      ansible.builtin.include_tasks: install.yml
+      ansible.builtin.include_tasks: ../../cluster/tasks/install_for_node.yml
+      when: __cluster_plan.node.installs
+
+    - name: Read the nodes again, because a package can bring files that the other steps change
+      ansible.builtin.include_tasks: ../../cluster/tasks/plan_node.yml
+      vars:
+        cluster_done: packages
       when: __cluster_plan.node.installs
 
     - name: Configure the nodes, and check them

@@ -11,7 +11,7 @@
   loop: "{{ __cluster_files.node.config.early }}"
 
 - name: Read the nodes again, because the other steps need the keys and disks
-  ansible.builtin.include_tasks: plan.yml
+  ansible.builtin.include_tasks: ../../cluster/tasks/plan_node.yml
   vars:
     cluster_done: packages
   when: __cluster_plan.node.has_early_steps

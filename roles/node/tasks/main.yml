@@ -18,7 +18,7 @@
 
 - name: Plan, apply and verify the prerequisites
   ansible.builtin.include_tasks:
-    file: ../../{{ 'cluster/tasks/refuse_keyword.yml' if __cluster_member.keyword_error else 'node/tasks/run.yml' }}
+    file: run.yml
     # A change must not go on after a refusal, or after a node has failed.
     apply: {tags: [always], ignore_errors: false, ignore_unreachable: false}
   when: __cluster_member | default(undef('a task is missing. Start at the task Find the cluster of the host')) is not skipped

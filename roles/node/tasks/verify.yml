@@ -9,6 +9,6 @@
 
 - name: Verify the nodes
   ansible.builtin.include_tasks:
-    file: ../../{{ 'cluster/tasks/refuse_keyword.yml' if __cluster_member.keyword_error else 'node/tasks/check_nodes.yml' }}
+    file: check_nodes.yml
     apply: {tags: [always]}
   when: __cluster_member is not skipped

@@ -18,12 +18,17 @@
   when: __cluster_plan.details.hosts.remove | length > 0
 
 - name: Stop the nodes that have to join again
-  ansible.builtin.include_tasks: reset.yml
-  when: __cluster_plan.details.hosts.reset | length > 0
+  steadfast.ha.pacemaker_step:
+    step: "{{ 'reset' if __cluster_values.by_host[inventory_hostname].reset_reason else 'stop' }}"
+    layout: "{{ __pacemaker_layout }}"
+  when: inventory_hostname in __cluster_plan.details.hosts.reset
 
 - name: Enable maintenance mode, before daemons restart under running resources
-  ansible.builtin.include_tasks: maintenance_on.yml
-  when: __cluster_plan.details.hosts.maintenance_on | length > 0
+  steadfast.ha.pacemaker_node:
+    action: start_run_maintenance
+    wait_timeout: "{{ pacemaker_settle_timeout }}"
+  register: __pacemaker_maintenance
+  when: inventory_hostname in __cluster_plan.details.hosts.maintenance_on
 
 - name: Stop corosync, write its files, or reload it
   ansible.builtin.include_tasks: corosync.yml
@@ -40,8 +45,13 @@
   when: __cluster_plan.turns | length > 0
 
 - name: Disable maintenance mode
-  ansible.builtin.include_tasks: maintenance_off.yml
-  when: __cluster_plan.details.hosts.maintenance_off | length > 0
+  steadfast.ha.pacemaker_node:
+    action: end_run_maintenance
+    placement: "{{ __pacemaker_maintenance.placement if inventory_hostname in __pacemaker_hosts.maintenance_on else {} }}"
+    wait_timeout: "{{ pacemaker_settle_timeout }}"
+  when:
+    - __cluster_plan.details.hosts.maintenance_off | length > 0
+    - inventory_hostname == __pacemaker_coordinator
 
 - name: Push the CIB
   ansible.builtin.include_tasks: cib.yml

@@ -20,8 +20,12 @@
   when: __cluster_plan.details.writes_password
 
 - name: Switch TLS in all instances at once
-  ansible.builtin.include_tasks: switch_tls.yml
-  when: __cluster_plan.details.tls_switches is defined
+  steadfast.ha.redis_cluster_step:
+    step: switch_tls
+    config: "{{ __redis_cluster_config }}"
+    tls_switches: "{{ __cluster_plan.details.tls_switches }}"
+    ports: ["{{ __cluster_plan.details.tls_port }}"]
+  when: __cluster_plan.details.tls_switches is defined and inventory_hostname == __cluster_plan.details.tls_host
 
 - name: Back up the data that instances would lose when they start
   steadfast.ha.redis_cluster_step:
@@ -58,8 +62,14 @@
   when: __cluster_plan.details.retires
 
 - name: Spread the masters over the machines
-  ansible.builtin.include_tasks: spread.yml
-  when: __cluster_plan.details.spreads
+  module_defaults:
+    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_connection }}"
+  steadfast.ha.redis_cluster:
+    state: spread
+    targets: "{{ __cluster_plan.details.new }}"
+  when:
+    - __cluster_plan.details.spreads
+    - __redis_cluster_config.is_coordinator
 
 - name: Finish the change of the firewall
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/close_firewall.yml"

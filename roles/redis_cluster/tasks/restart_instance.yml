@@ -3,7 +3,15 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Let a replica take over
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/fail_over.yml"
+  module_defaults:
+    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_connection }}"
+  steadfast.ha.redis_cluster:
+    state: failover
+    targets: ["{{ cluster_turn.name }}"]
+    nodes: "{{ __redis_cluster_nodes_in_turn }}"
+  register: __redis_cluster_failover
+  # Not ignore_errors: a template there switches any_errors_fatal off, whatever its value.
+  failed_when: __redis_cluster_failover is failed and cluster_turn.needs_failover | bool
   when: cluster_turn.fails_over
 
 - name: Save an RDB snapshot before the restart of {{ cluster_turn.name }}
@@ -30,6 +38,17 @@
     expected: "{{ cluster_turn.expected }}"
   when: cluster_turn.is_forced
 
+# An operator may have chosen this master.
 - name: Make the instance a master again, if it was one
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/fail_back.yml"
-  when: cluster_turn.fails_over and __cluster_turn_result.msg is undefined
+  module_defaults:
+    group/steadfast.ha.redis_cluster: "{{ __redis_cluster_connection }}"
+  steadfast.ha.redis_cluster:
+    state: failover
+    targets: ["{{ cluster_turn.name }}"]
+    target_role: master
+    nodes: "{{ __redis_cluster_nodes_in_turn }}"
+  register: __redis_cluster_failback
+  when:
+    - cluster_turn.fails_over and __cluster_turn_result.msg is undefined
+    - __redis_cluster_failover is changed  # noqa: no-handler - it has to happen within this turn
+  failed_when: __redis_cluster_failback is failed and cluster_turn.needs_failover | bool

@@ -13,13 +13,13 @@ __redis_cluster_prefix: "{{ redis_cluster_source_prefix }}/{{ __redis_cluster_na
 __redis_cluster_names: ["{{ redis_cluster_address }}"]
 __redis_cluster_needs:
   sysctl: "{{ redis_cluster_sysctl }}"
-  addresses: "{{ ansible_facts | steadfast.ha.node_other_sources([redis_cluster_address]) }}"
+  targets: ["{{ redis_cluster_address }}"]
   firewall:
     member_ports:
       openings: [redis bus]
       files: "{{ redis_cluster_config_dir }}/*.acl"
       guarded: {redis bus: [redis bus, redis clients]}
-      # A play without the role node may change the flavour.
+      # The flavour may change, and with it the user.
       users: ["{{ redis_cluster_service_user }}", redis, valkey]
       has_loopback: true
     client_ports: "{{ redis_cluster_firewall_openings | selectattr('name', 'eq', 'redis clients') | map(attribute='port') | flatten }}"

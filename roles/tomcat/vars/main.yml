@@ -12,19 +12,18 @@ __tomcat_missing: "{{ __cluster_files.validation.missing }}"
 __tomcat_restart_results: "{{ cluster_turn.tomcat_hosts | map('extract', hostvars, '__cluster_turn_result') | list }}"
 __tomcat_restart_failure: "{{ __tomcat_restart_results | map(attribute='failure', default='The restart did not finish.') | select | join(' ') }}"
 __tomcat_discovery: >-
-  {{ ansible_play_hosts | select('in', __cluster_stage.hosts) | list | steadfast.ha.tomcat_discovery(hostvars, __cluster_host.params | default(none)) }}
+  {{ ansible_play_hosts | select('in', __cluster_stage.hosts) | map('extract', hostvars, '__cluster_host') | list
+     | steadfast.ha.tomcat_discovery(__cluster_host.params | default(none)) }}
 
 # What the system needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
 __tomcat_names: ["{{ tomcat_address | default('') }}", "{{ tomcat_cluster_address | default('') }}"]
 __tomcat_needs: >-
   {{ __mod_jk_needs | combine(__tomcat_sources, __tomcat_own_needs if inventory_hostname in tomcat_members else {}, recursive=true, list_merge='append') }}
 __tomcat_sources:
-  addresses: "{{ ansible_facts | steadfast.ha.node_other_sources(__tomcat_targets) }}"
+  targets: >-
+    {{ __tomcat_names + tomcat_members | select('in', hostvars) | map('extract', hostvars) | map(attribute='tomcat_address', default='') | list }}
   # Java and Apache look it up at their start.
   own_name: "{{ ansible_facts.nodename | default('') }}"
-__tomcat_targets: >-
-  {{ [tomcat_address | default(''), tomcat_cluster_address | default('')]
-     + tomcat_members | select('in', hostvars) | map('extract', hostvars) | map(attribute='tomcat_address', default='') | list }}
 __tomcat_own_needs:
   # systemd reads the environment file of each instance there. The policy of EL does not let it read var_lib_t.
   selinux_contexts: "{{ {tomcat_base_dir: 'usr_t'} }}"

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 from ansible.module_utils.testing import patch_module_args
-from module_utils.pipeline.errors import NEEDS_ROOT
+from module_utils.host.process import NEEDS_ROOT
 
 
 @pytest.mark.parametrize("module", ["node_info", "keepalived_info", "keepalived_step", "heartbeat_step"])

@@ -418,7 +418,7 @@ def test_a_refusal_after_the_network_change_names_it_and_no_later_step(state: di
     state["files"][layout.HOST_KEY] = KEYS[layout.HOST_KEY]
     plan, configs = run_steps(state, **CLUSTER_NETWORK, **HOSTS_AND_TRUST)
     assert list_node_tasks(plan)[:2] == ["lock_cluster", "network"]
-    assert "plan" in list_node_tasks(plan)
+    assert "plan_node" in list_node_tasks(plan)
     first_steps = list_first_steps(Cluster(["a"], {}, {}, configs=configs))
     assert first_steps[0] == plan.steps[0]
     assert len(first_steps) < len(plan.steps)

@@ -99,7 +99,7 @@ def test_no_module_carries_code_of_the_controller(project: Path) -> None:
     assert find_controller_imports(graph) == []
 
 
-@pytest.mark.parametrize("module", ["node_info", "node_apply", "node_probe"])
+@pytest.mark.parametrize("module", ["node_info", "node_apply"])
 def test_a_module_for_the_prerequisites_plans_no_change(project: Path, module: str) -> None:
     """Only cluster_uninstall does that on a node."""
     graph = build_graph(project / "plugins")

@@ -30,8 +30,9 @@ def test_the_table_has_every_system() -> None:
 def test_the_main_task_files_are_alike(system: str) -> None:
     assert read_tasks(system, "main.yml") == read_tasks("heartbeat", "main.yml")
     # A role may read something else first, and names its tasks in its own words.
+    own_lines = r"(?m)^ *(- name:|#|module_defaults:|group/).*\n"
     tasks, heartbeat_tasks = (
-        re.sub(r"(?m)^ *(- name:|#).*\n", "", read_tasks(name, "cluster.yml")).partition("tasks/plan.yml")[2]
+        re.sub(own_lines, "", read_tasks(name, "cluster.yml")).partition("tasks/plan.yml")[2]
         for name in (system, "heartbeat")
     )
     assert "change.yml" in tasks

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -36,18 +35,13 @@ def walk(data: Any) -> Iterator[tuple[str, Any]]:
             yield from walk(entry)
 
 
-def list_choices(target: str) -> list[str]:
-    """Return the files that an include can name. Raises ValueError if a variable hides one."""
-    prefix, _braces, expression = make_relative(target).partition("{{")
-    if not expression:
-        return [prefix]
-    expression = expression.replace("cluster_tasks ~ '", "'../../cluster/tasks/")
-    choices = [
-        part.split(" if ")[0].strip() for part in " ".join(expression.removesuffix("}}").split()).split(" else ")
-    ]
-    if hidden := [choice for choice in choices if choice not in VARIABLES and not re.fullmatch("'[^']+'", choice)]:
-        raise ValueError(f"{hidden[0]} is not the name of a file")
-    return [prefix + choice.strip("'") for choice in choices if choice not in VARIABLES]
+def list_names(target: str) -> list[str]:
+    """Return the file that an include names, if its caller does not. Raises ValueError if an expression hides it."""
+    if target in (f"{{{{ {variable} }}}}" for variable in VARIABLES):
+        return []
+    if "{{" in make_relative(target):
+        raise ValueError(f"{target} is not the name of a file")
+    return [make_relative(target)]
 
 
 def list_included(path: Path) -> Iterator[Path]:
@@ -65,7 +59,7 @@ def list_included(path: Path) -> Iterator[Path]:
             # The shared files run as a part of a system's role.
             roles = SYSTEMS if path.parts[-3] == "cluster" else [path.parts[-3]]
             yield from (
-                (ROOT / "roles" / role / "tasks" / name).resolve() for role in roles for name in list_choices(target)
+                (ROOT / "roles" / role / "tasks" / name).resolve() for role in roles for name in list_names(target)
             )
 
 
@@ -102,7 +96,7 @@ def test_no_file_of_the_user_can_take_the_place_of_an_imported_one() -> None:
     assert [entry for entry in imports if not entry[1].startswith("{{ role_path ")] == []
 
 
-def test_a_condition_may_choose_a_file_but_no_variable_may_name_one() -> None:
-    assert list_choices("x/{{ 'a.yml' if y == 'z' else 'b.yml' }}") == ["x/a.yml", "x/b.yml"]
-    with pytest.raises(ValueError, match="item"):
-        list_choices("{{ item }}")
+@pytest.mark.parametrize("target", ["{{ item }}", "x/{{ 'a.yml' if y else 'b.yml' }}"])
+def test_no_expression_may_name_a_file(target: str) -> None:
+    with pytest.raises(ValueError, match="not the name of a file"):
+        list_names(target)

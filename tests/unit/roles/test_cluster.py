@@ -98,6 +98,7 @@ VARIABLES = {
     "ansible_connection": "local",
     "ansible_python_interpreter": sys.executable,
 }
+NO_RECORD = "check_needs = record_system = lambda *arguments: []\n"
 
 
 class CollectionCopy:
@@ -118,18 +119,19 @@ class CollectionCopy:
             text = re.sub(CHANGING_MODULES, "steadfast.ha.stand_in:", path.read_text())
             text = re.sub(r'stand_in: (".*")', r"stand_in: {cmd: \1}", text)
             path.write_text(re.sub(r" +(owner|group): root\n", "", text))
-        for path in self.root.glob(f"plugins/modules/{system}_*.py"):
+        for path in (
+            *self.root.glob(f"plugins/modules/{system}_*.py"),
+            self.root / "plugins/module_utils/host/module.py",
+        ):
             path.write_text(path.read_text().replace("os.geteuid()", "0"))
         # Without root, the directories of the test would be refused.
-        recorder = self.root / "plugins/modules/cluster_record.py"
-        recorder.write_text(recorder.read_text().replace("fail_json(msg=NEEDS_ROOT)", "exit_json(errors=[])"))
         record = self.root / "plugins/module_utils/uninstall/record.py"
-        record.write_text(f"{record.read_text()}RECORD_DIR = '{directory}/record'\n")
+        record.write_text(f"{record.read_text()}RECORD_DIR = '{directory}/record'\n{NO_RECORD}")
         node_files = self.root / "plugins/modules/node_files.py"
         owners = iter((os.getuid(), os.getgid()))
         node_files.write_text(re.sub('"root"', lambda _match: f'"{next(owners)}"', node_files.read_text()))
         node_info = self.root / "plugins/modules/node_info.py"
-        node_info.write_text(node_info.read_text().replace("os.geteuid()", "0").replace("**node)", f"**{NODE})"))
+        node_info.write_text(node_info.read_text().replace("**read_state(", f"**{NODE} or read_state("))
         self.set_package_errors()
         self.set_state(build_state(system))
         self.append("change/validate.py", VALIDATE)

@@ -33,7 +33,7 @@ def read_refusal(cluster: FakeCluster) -> str:
 
 def test_every_node_is_tested_first_and_the_master_restarts_last() -> None:
     plan = FakeCluster().plan()
-    assert list_tasks("elasticsearch", plan) == ["stage", "rolling", "finish"]
+    assert list_tasks("elasticsearch", plan) == ["together", "rolling", "finish"]
     assert (plan.details["tested"], list_turns(plan)) == (HOSTS, ["es2", "es3", "es1"])
 
 

@@ -23,6 +23,8 @@ from module_utils.systems.elasticsearch.config.settings import EXCLUDED
 from module_utils.systems.elasticsearch.system import ELASTICSEARCH
 from role_tasks import list_tasks
 
+SET_STATE = "Drain, undrain, or move the elected master"
+
 
 def plan(cluster: FakeCluster, verb: str, **request: Any) -> Plan:
     result = ELASTICSEARCH.verbs[verb].plan(dataclasses.replace(cluster.check(), request=Request(verb=verb, **request)))
@@ -104,7 +106,7 @@ def test_check_mode_says_that_it_has_not_checked_the_room(verb: str, is_check_mo
 
 @pytest.mark.parametrize(
     ("verb", "task"),
-    [("drain", "set_node_state"), ("undrain", "set_node_state"), ("backup", "snapshot"), ("restore_drill", "snapshot")],
+    [("drain", SET_STATE), ("undrain", SET_STATE), ("backup", "snapshot"), ("restore_drill", "snapshot")],
 )
 def test_each_verb_runs_its_own_tasks(verb: str, task: str) -> None:
     snapshot = {"snapshot": "s", "state": "SUCCESS", "data_streams": [], "indices": ["logs"]}
@@ -115,4 +117,6 @@ def test_each_verb_runs_its_own_tasks(verb: str, task: str) -> None:
 def test_a_new_password_is_set_without_a_new_certificate() -> None:
     cluster = FakeCluster(**SECURED).update_states(has_former_password=True)
     cluster.update_states(settings=cluster.start_run().render().configs["es1"]["settings"])
-    assert list_tasks("elasticsearch", plan(cluster, "rotate", secrets=["password"]), "rotate") == ["rotate_password"]
+    assert list_tasks("elasticsearch", plan(cluster, "rotate", secrets=["password"]), "rotate") == [
+        "Replace the password"
+    ]

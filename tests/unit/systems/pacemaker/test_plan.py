@@ -38,6 +38,8 @@ VIP = {
     "parent": "",
 }
 SETTINGS = {"cluster_name": "other", "authkey": AUTHKEY, "totem": {"token": 5000}, "crypto_cipher": "aes128"}
+MAINTENANCE_ON = "Enable maintenance mode, before daemons restart under running resources"
+STOP_TO_REJOIN = "Stop the nodes that have to join again"
 
 
 def edit_inventory(cluster: Simulator, edit_kind: str, index: int) -> None:
@@ -83,14 +85,14 @@ def test_the_next_run_completes_any_interrupted_change(count: int, edits: list[t
 def test_a_reloadable_change_restarts_nothing(edit_kind: str) -> None:
     cluster = Simulator(2)
     edit_inventory(cluster, edit_kind, 0)
-    assert "maintenance_on" not in list_tasks("pacemaker", cluster.run())
+    assert MAINTENANCE_ON not in list_tasks("pacemaker", cluster.run())
 
 
 def test_a_reload_that_briefly_loses_the_quorum_runs_in_maintenance_mode() -> None:
     cluster = Simulator(2)
     for _ in range(2):
         edit_inventory(cluster, "add", 0)
-    assert list_tasks("pacemaker", cluster.run())[0] == "maintenance_on"
+    assert list_tasks("pacemaker", cluster.run())[0] == MAINTENANCE_ON
 
 
 @settings(max_examples=150)
@@ -180,7 +182,7 @@ def test_the_newest_cib_of_a_member_wins_only_while_the_cluster_is_down() -> Non
     with pytest.raises(ValidationError, match=r"db1 has a CIB .* that would replace"):
         cluster.plan()
     cluster.machines[1].loaded = {}
-    assert "reset" not in list_tasks("pacemaker", cluster.run())
+    assert STOP_TO_REJOIN not in list_tasks("pacemaker", cluster.run())
 
 
 WITHOUT_DB3 = {"members": ["db1", "db2"], "inventory": {"db3": {}}, "removed_members": ["db3"]}

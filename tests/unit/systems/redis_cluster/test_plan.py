@@ -36,6 +36,9 @@ RESTART_INSTANCE = "Restart the Redis instance {{ cluster_turn.name }}"
 RESTART = {"action": "restart"}
 MOVE = {"accept": ["data-move"]}
 RUNNING = {**create_stopped_instance(), "running": True, "stopped": False, "server": "redis 7.0.15", "replicas": 1}
+FAIL_OVER = "Let a replica take over"
+FAIL_BACK = "Make the instance a master again, if it was one"
+SPREAD = "Spread the masters over the machines"
 
 
 @functools.cache
@@ -128,7 +131,7 @@ def test_a_restart_has_one_turn_for_each_instance_and_replicas_come_first() -> N
     assert list_tasks("redis_cluster", result) == [APPLY, "change_topology", "rolling"]
     assert [turn.name for turn in result.turns] == [f"{host}:{port}" for port in ("7001", "7000") for host in HOSTS]
     assert set(map(tuple, list_turn_tasks("redis_cluster", result))) == {
-        ("fail_over", RESTART_INSTANCE, "wait_healthy", "fail_back")
+        (FAIL_OVER, RESTART_INSTANCE, "wait_healthy", FAIL_BACK)
     }
 
 
@@ -154,8 +157,8 @@ def test_the_tag_install_does_not_change_the_password() -> None:
 
 
 def test_a_replaced_machine_gets_its_share_of_masters() -> None:
-    assert list_tasks("redis_cluster", make_plan({"action": "start", "id": ""}))[-1] == "spread"
-    assert "spread" not in list_tasks("redis_cluster", make_plan({"action": "start", "id": "", "slots": 0}))
+    assert list_tasks("redis_cluster", make_plan({"action": "start", "id": ""}))[-1] == SPREAD
+    assert SPREAD not in list_tasks("redis_cluster", make_plan({"action": "start", "id": "", "slots": 0}))
 
 
 @pytest.mark.parametrize(

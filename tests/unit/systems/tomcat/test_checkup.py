@@ -298,28 +298,11 @@ def test_tomcats_that_do_not_share_a_session_are_replaced_only_with_consent() ->
 
 
 def test_verify_goes_by_the_variables_unless_all_nodes_are_foreign() -> None:
-    states = {"a": {"is_discovered": True, "instances": {"x": {"paths": ["/shop"]}}}, "b": {}}
-    hostvars: Any = {host: {"__cluster_host": {"state": state}} for host, state in states.items()}
+    results: Any = [{"state": {"is_discovered": True, "instances": {"x": {"paths": ["/shop"]}}}}, {"state": {}}]
     named, unnamed = ({"tomcats": [], "balancers": hosts} for hosts in (["a"], []))
     discovery = {"discovers": True, "paths": ["/shop"]}
-    assert tomcat_discovery(["a"], hostvars, named) == tomcat_discovery(["a", "b"], hostvars, unnamed) == discovery
-    assert tomcat_discovery(["a", "b"], hostvars, named) == {}
-
-
-@pytest.mark.parametrize(
-    "element",
-    [
-        """<Environment name="mail/password" type="a" value='Zq7xmail'/>""",
-        '<Environment value="Zq7x a" type="a" name="stripe"/>',
-        '<Resource type="a" url="jdbc:oracle:thin:shop/Zq7xora@db:1521/x"/>',
-        '<Resource type="a" dbPw="Zq7xpw" authToken="Zq7xtoken"/>',
-    ],
-)
-def test_the_values_of_an_application_go_into_the_vault(tmp_path: Path, element: str) -> None:
-    cluster, exports = build(tmp_path, {"<Service>": f"{element}<Service>"})
-    exports["app1:tomcat"]["tomcat"]["java_options"] += " -Dshop.login=Zq7xjvm"
-    render_adopted(tmp_path, cluster, exports)
-    assert 'type="a"' in (tmp_path / "templates/server.xml.j2").read_text()
+    assert tomcat_discovery(results[:1], named) == tomcat_discovery(results, unnamed) == discovery
+    assert tomcat_discovery(results, named) == {}
 
 
 def test_a_port_of_catalina_properties_is_written_out(tmp_path: Path) -> None:

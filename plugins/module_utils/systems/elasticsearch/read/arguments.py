@@ -8,8 +8,8 @@ import os
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from ....host.process import HostError
-from ....pipeline.errors import NEEDS_ROOT, ValidationError
+from ....host.process import NEEDS_ROOT, HostError
+from ....pipeline.errors import ValidationError
 from ....pipeline.types import Arguments
 from ..config.service import Service
 from .api import ApiError

@@ -268,20 +268,22 @@ def _list_warnings(change: ClusterChange) -> Iterator[str]:
         if not change.may_stop(node["host"]):
             yield f"{node['name']} is not touched, and keeps its secrets. Run steadfast.ha.pacemaker_rotate"
     cluster = change.cluster
+    changes = {host: config["change"] for host, config in cluster.configs.items()}
+    changing = [host for host, entry in changes.items() if entry["action"] != "none" or entry["service_changes"]]
     for host, config in cluster.configs.items():
         name = cluster.params[host]["node_name"]
         host_name = cluster.states[host]["host_name"]
         old_name = change.state["cib"]["nodes"].get(str(config["change"]["node_id"]), name)
         if old_name != name and not change.config["values"]["reset_reason"]:
             yield f"{old_name} is renamed to {name}. Check that your fence devices and agents know the new name"
-        if host_name != name:
+        if host_name != name and host in changing:
             yield (
                 f"{host}: the node name is {name}, but the host name is {host_name}. Some agents need both equal. "
                 "Change pacemaker_node_name, or let the role node set the host name (node_manage_hostname)"
             )
     for name, hosts in _find_running_twice(change):
         yield f"{name} is active on {' and '.join(hosts)}. Pacemaker will stop it there, and start it on one node"
-    if disabled_hosts := [host for host, params in cluster.params.items() if not params["enabled"]]:
+    if disabled_hosts := [host for host in changing if not cluster.params[host]["enabled"]]:
         yield f"pacemaker_enabled is false: after a reboot, {' and '.join(disabled_hosts)} must be started by hand"
     for host in cluster.members:
         if change.is_cold_start and host not in cluster.params:

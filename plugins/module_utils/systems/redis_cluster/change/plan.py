@@ -387,11 +387,12 @@ def _plan_spread(cluster: RedisCluster, instances: Sequence[PlannedInstance], ne
 def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool) -> list[str]:
     shared = cluster.shared_params
     warnings = [*shared["warnings"], *preview["unfinished"], *preview["warnings"]]
-    if not shared["password_enabled"]:
+    is_pending = any(validation["is_pending"] for validation in cluster.validations.values())
+    # Later, the rule no-login says whether a stranger reaches a port.
+    if is_pending and not shared["password_enabled"]:
         warnings.append(NO_PASSWORD)
     if cluster.values[shared["host"]]["rotation"] and not cluster.request.verb:
         warnings.append(f"The former password is still valid. {ADVISE_REVOKE}")
-    is_pending = any(validation["is_pending"] for validation in cluster.validations.values())
     if shared["allowed_repairs"] and is_healthy and not preview["steps"] and not is_pending:
         warnings.append(
             "redis_cluster_allowed_repairs is set, but this run does not need it. If it is in the inventory, remove "
