@@ -241,6 +241,16 @@ def test_a_failed_turn_stops_only_its_cluster_and_releases_the_lock(tmp_path: Pa
     assert run.journal[-3].endswith(" lock")
 
 
+def test_what_was_not_checked_is_a_warning_only_for_a_change(tmp_path: Path) -> None:
+    site = Site("keepalived", tmp_path)
+    for host in site.add("blue") + site.add("green", changing="c2n1"):
+        warnings = [f"not checked: the file of {host}", f"a risk of {host}"]
+        site.hosts[host].results["keepalived_step"]["validation"]["warnings"] = warnings
+    run = site.run("--check")
+    expected = {"a risk of c1n1": True, "the file of c1n1": False, "the file of c2n1": True}
+    assert {text: has_text(run, text) for text in expected} == expected, run.output
+
+
 def test_start_at_task_names_the_first_task(tmp_path: Path) -> None:
     site = Site("keepalived", tmp_path)
     site.add("blue")
