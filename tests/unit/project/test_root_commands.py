@@ -101,6 +101,11 @@ def test_a_shell_script_asks_before_it_runs_its_arguments(project: Path) -> None
     assert all(re.search(r'may_root_run .*"\$@"', text) for text in runners)
 
 
+def test_one_function_packs_programs(project: Path) -> None:
+    packs = re.compile(r"""ZipFile\([^)]*["'][wax]["']|create_archive|make_archive""")
+    assert [path.name for path in project.glob("plugins/**/*.py") if packs.search(path.read_text())] == ["packing.py"]
+
+
 def test_no_template_is_a_program(project: Path) -> None:
     templates = [path for path in project.glob("roles/*/templates/**/*.j2") if re.search("(?m)^#!", path.read_text())]
     assert [path.name for path in templates] == ["hbctl.j2"]
