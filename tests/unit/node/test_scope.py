@@ -71,6 +71,7 @@ class Site:
             needs={system: {"sysctl": {setting: 1}}},
             openings=[{"name": system, "protocol": "tcp", "port": port, "from": HOSTS}],
             owners={system: system},
+            cluster_names={system: [system]},
         )
 
     def read_files(self) -> dict[str, Any]:

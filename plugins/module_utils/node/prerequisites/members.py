@@ -166,6 +166,10 @@ def _build_content(wanted: FirewallWanted, state: State, is_last: bool) -> openi
     earlier = openings.leave_out_other_clusters(present, cluster_names)
     addresses = openings.find_host_addresses(wanted["sources"], wanted["openings"], earlier)
     current = _resolve_own_openings(wanted, addresses, {} if is_last else earlier)
+    if not (wanted["systems"] or cluster_names):
+        # The role node knows no cluster. It leaves an opening of a play to the role that has made it for one.
+        of_clusters = [opening["name"] for opening in earlier["openings"] if "cluster" in opening]
+        current = [opening for opening in current if not (opening["systems"] and opening["name"] in of_clusters)]
     for opening in current:
         if opening["name"] in wanted["closed"]:
             opening["is_closed"] = True
