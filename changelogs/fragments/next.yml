@@ -34,6 +34,7 @@ security_fixes:
 
 bugfixes:
   - A sound cluster printed a warning in each run. Advice, accepted risks and most of what was not checked are now notes of verify.
+  - A run with changes no longer warns twice of the same finding.
   - A remedy no longer advises a value that the inventory has, and names the role ``node`` where it needs that role.
   - Messages and tables wrap at 120 columns. Commands to paste, paths and diffs stay whole.
   - >-

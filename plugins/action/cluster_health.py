@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Mapping
+from dataclasses import replace
 from typing import ClassVar
 
 from ..module_utils.catalogue.output import format_findings, format_not_checked
@@ -71,7 +72,9 @@ class ActionModule(StepAction):
         verdict.warnings = [finding for finding in verdict.warnings if (finding.rule, finding.host) != drained]
         absent = [f"{host} is absent, and was not checked" for host in list_absent(cluster)]
         warnings = [*list_warnings(verdict), *absent]
-        for message in warnings:
+        known = PLAN.get(self.task_vars).get("warned", ()) if self.stage and not self.is_verifying else ()
+        new = [finding for finding in verdict.warnings if finding.name not in known]
+        for message in (*list_warnings(replace(verdict, warnings=new)), *absent):
             print_warning(message)
         return {
             "verdict": "healthy",

@@ -176,6 +176,8 @@ class PlanResult(TaskResult, total=False):
     #: only for the role node: the clusters to lock
     clusters: Sequence[object]
     baseline: Baseline
+    #: the findings that the plan has warned of, by their names. The health check does not repeat them.
+    warned: list[str]
     #: what the system brings to each host, for an uninstall
     footprints: Footprints
     #: the steps that this run has printed

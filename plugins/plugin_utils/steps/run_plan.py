@@ -119,6 +119,7 @@ class RunPlan:
             **self._history.add_plan([*self.install_steps, *self._list_config_steps()], parts),
             "has_steps": has_steps and not is_recorded(footprints, self._history.last_plan.get("footprints", {})),
             "footprints": footprints,
+            "warned": [finding.name for finding in self._decision.list_risks()],
             "node": self._settings.details,
             "installs": bool(plan.install_steps),
             "retests_after_packages": bool(plan.package_steps),

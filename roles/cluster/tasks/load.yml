@@ -8,7 +8,7 @@
     daemon_reload: true
   when: __cluster_files.validation.action == 'write'
 
-- name: Reload or restart the daemon
+- name: Start, restart or reload the daemon
   when: __cluster_files.validation.action not in ['none', 'write']
   block:
     - name: Load the configuration into {{ __cluster_stage.system }}

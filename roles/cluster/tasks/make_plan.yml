@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # No step changes a node. Each returns its errors, and the plan shows all of them.
-# plugins/plugin_utils/steps/results.py has the types of the results.
+# plugins/plugin_utils/steps/results.py has the types of the results, and vars/main.yml of a role has its short names for them.
+# A caller that tests the files again names the part of the run that has ended in cluster_done. Only further steps are printed then.
 - name: Check the variables, and read the node
   steadfast.ha.cluster_read:
   register: __cluster_host

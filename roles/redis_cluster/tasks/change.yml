@@ -2,6 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# A first run writes the password and the files, starts the instances, and forms the cluster. The other tasks are for a cluster that exists.
 - name: Check the lock
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 

@@ -36,11 +36,14 @@ class Decision:
     #: about variables and files, from ``System.check_configs``
     warnings: Sequence[str] = field(default_factory=list)
 
+    def list_risks(self) -> list[Finding]:
+        """Return the findings to warn of. What makes the cluster unhealthy now is shown with the plan instead."""
+        return [finding for finding in self.verdict.warnings if finding not in self.health.errors]
+
     def list_warnings(self) -> list[str]:
-        """Return the warnings of the rules. What makes the cluster unhealthy now is shown with the plan instead."""
-        others = [finding for finding in self.verdict.warnings if finding not in self.health.errors]
+        """Return the warnings of the rules."""
         gaps = self.verdict.not_checked_in_change if self.plan.steps else []
-        return list_warnings(replace(self.verdict, warnings=others, not_checked_in_change=gaps))
+        return list_warnings(replace(self.verdict, warnings=self.list_risks(), not_checked_in_change=gaps))
 
 
 def collect_facts(
