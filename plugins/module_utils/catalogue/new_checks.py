@@ -13,6 +13,7 @@ from ..host.client import LOOPBACK, Endpoint, find_address, request_status
 from ..programs.user_commands import NOT_STARTED, run_user_command
 from .finding import FindingData
 from .rule import Gate
+from .rules.root_commands import check_root_command
 
 NEW_CHECK_FAILS = Gate(
     "new-check-fails",
@@ -28,6 +29,8 @@ class NewCheck(NamedTuple):
     target: Sequence[str]
     user: str
     timeout_s: float
+    #: see ``check_root_command``
+    admins: Sequence[int] = ()
 
 
 def try_new_check(check: NewCheck) -> list[FindingData]:
@@ -46,6 +49,8 @@ def _try_once(check: NewCheck) -> str:
     program = check.target[0]
     if not program.startswith("/"):
         return _ask_page(program, check.timeout_s)
+    if check_root_command("", check.target, user=check.user, admins=check.admins):
+        return ""
     error = run_user_command(check.target, check.user, check.timeout_s)
     return f"{error} as the user {check.user}" if error and not error.startswith(NOT_STARTED) else ""
 

@@ -33,12 +33,12 @@ PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 _MAX_DEPTH = 30
 
 
-def is_root(user: str) -> bool:
-    """Return whether a name or a number means root. An unknown user does not."""
+def is_root(user: str, owners: Collection[int] = (0,)) -> bool:
+    """Return whether a name or a number means root, or another uid that counts as root. An unknown user does not."""
     if user.isdecimal():
-        return int(user) == 0
+        return int(user) in owners
     try:
-        return pwd.getpwnam(user).pw_uid == 0
+        return pwd.getpwnam(user).pw_uid in owners
     except KeyError:
         return False
 
@@ -69,13 +69,14 @@ def describe_unsafe_command(
     """Return why root must not run a command in a directory, or ''. Without root, it is always ''.
 
     With an empty ``search_path``, a program without a path is not looked up: only what it starts is judged.
-    The text ends with the path that has to be corrected. It has no other argument than a file that root would run.
+    ``owners`` are the uids that count as root. The text ends with the path that has to be corrected.
+    It has no other argument than a file that root would run.
     """
     if os.getuid() != 0:
         return ""
     try:
         # Each file is judged before the reader opens it.
-        for path in _Reader(directory, search_path).list_files(command):
+        for path in _Reader(directory, search_path, owners).list_files(command):
             if part := find_unsafe_part(path, evidence, owners):
                 # Name only existing files: another argument may be a secret.
                 is_named = path != part and os.path.isfile(path)
@@ -110,9 +111,10 @@ def _find_ip_command(arguments: Sequence[str]) -> Sequence[str]:
 class _Reader:
     """Follows a command from program to program. Each method yields the paths of the code that root runs."""
 
-    def __init__(self, directory: str, search_path: str, depth: int = 0) -> None:
+    def __init__(self, directory: str, search_path: str, owners: Collection[int], depth: int = 0) -> None:
         self._directory = directory
         self._search_path = search_path
+        self._owners = owners
         self._depth = depth
 
     def list_files(self, command: Sequence[str]) -> Iterator[str]:
@@ -140,7 +142,7 @@ class _Reader:
 
     def _start(self, command: Sequence[str]) -> Iterator[str]:
         """As in a new process, a change of the directory ends with that command."""
-        return _Reader(self._directory, self._search_path, self._depth + 1).list_files(command)
+        return _Reader(self._directory, self._search_path, self._owners, self._depth + 1).list_files(command)
 
     def _locate(self, path: str) -> str:
         return os.path.join(self._directory, path)
@@ -180,7 +182,7 @@ class _Reader:
         values = dict(options)
         # The programs do not agree on which of several users counts.
         users = [value.lstrip("#").partition(":")[0] for meaning, value in options if meaning == "user"]
-        if users and all(user and "$" not in user and not is_root(user) for user in users):
+        if users and all(user and "$" not in user and not is_root(user, self._owners) for user in users):
             yield from self._start(select_root_part(command, users[0]))
             return
         yield from self._read_options(options)
@@ -272,12 +274,16 @@ class _Reader:
 
     def _read_text(self, text: str, parameters: Sequence[str]) -> Iterator[str]:
         outer_directories = []
+        former_directory = self._directory
+        is_fallback = False
         for words in list_commands(text, parameters):
             if words[0] in ("(", "pushd"):
                 outer_directories.append(self._directory)
             elif words[0] in (")", "popd") and outer_directories:
                 self._directory = outer_directories.pop()
-            if words in (["("], [")"]):
+            was_fallback = is_fallback
+            is_fallback = words == ["||"]
+            if words in (["("], [")"], ["||"]):
                 continue
             if words[0] == "export":
                 del words[0]
@@ -289,7 +295,11 @@ class _Reader:
             if ("flag", "-v") in options or ("flag", "-V") in options:
                 continue
             if words[:1] in (["cd"], ["pushd"]):
-                self._directory = self._locate(words[-1])
+                target = former_directory if words[-1] == "-" else self._locate(words[-1])
+                former_directory = self._directory
+                if was_fallback:  # The next commands may run in either one.
+                    yield self._directory
+                self._directory = target
             elif words[:1] in (["."], ["source"]):
                 yield from self._read_interpreter("sh", words[1:])
             elif words[:1] == ["eval"]:

@@ -74,7 +74,7 @@ WRAPPERS: dict[str, Meanings] = {
     "systemd-cat": {"value": "-t --identifier -p --priority --stderr-priority"},
     "systemd-inhibit": {"value": "--what --who --why --mode"},
     "systemd-run": {
-        "value": "-u --unit -p --property --description --slice --service-type --gid --nice --on-active",
+        "value": "-u --unit -p --property --description --slice --service-type --gid --nice --on-active -M --machine",
         "user": "--uid",
         "directory": "--working-directory",
         "variable": "-E --setenv",

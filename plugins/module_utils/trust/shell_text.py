@@ -16,7 +16,7 @@ _GRAMMAR = r"""(?sx)
     | \[\[ (?: (?!\$\(|`) . )*? \]\]
     | (?P<redirection> \d*[<>]+&? | &> )
     | (?P<separator> (?: case \s+ [^\s()`]+ \s+ in \s | ;; (?!\s*esac) ) \s* \(? [^()`;]* \)  # the patterns of case
-        | function \s+ [\w-]+ | [;&|()`\n] )
+        | function \s+ [\w-]+ | \|\| | [;&|()`\n] )
     | (?P<word> (?: \\. | '[^']*' | "(?:\\.|[^"\\])*" | [^\s;&|()`<>'"\\] )+ )
 """
 #: In double quotes: the text of $(...) up to the next parenthesis, or that between backquotes.
@@ -35,7 +35,7 @@ def split_words(text: str) -> list[str]:
 def list_commands(text: str, parameters: Sequence[str] = ()) -> Iterator[list[str]]:
     """Yield the words of each command, without redirections. ``parameters`` are $0, $1 and so on.
 
-    Each parenthesis of a subshell is yielded as a command of its own.
+    Each ``||``, and each parenthesis of a subshell, is yielded as a command of its own.
     """
     words: list[str] = []
     is_redirected = False
@@ -43,7 +43,7 @@ def list_commands(text: str, parameters: Sequence[str] = ()) -> Iterator[list[st
         if token["separator"]:
             if words:
                 yield words
-            if token["separator"] in ("(", ")"):
+            if token["separator"] in ("(", ")", "||"):
                 yield [token["separator"]]
             words = []
         elif token["word"]:

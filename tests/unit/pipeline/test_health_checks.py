@@ -5,12 +5,14 @@
 from __future__ import annotations
 
 import http.server
+import os
 import threading
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
+from module_utils.catalogue import new_checks
 from module_utils.catalogue.new_checks import NewCheck, try_new_check
 from module_utils.pipeline.variables.health_checks import check_health_checks
 
@@ -71,3 +73,18 @@ def test_one_slow_answer_refuses_no_new_command(
     monkeypatch.setattr("module_utils.catalogue.new_checks.run_user_command", lambda *_arguments: next(answers))
     check = NewCheck("web", ["/bin/sh"], "nobody", 1)
     assert bool(try_new_check(check)) == is_refused
+
+
+@pytest.mark.needs_root
+@pytest.mark.parametrize(("wrapper", "admins"), [(["/usr/bin/sudo"], []), ([], [1])], ids=["sudo", "hacluster"])
+def test_a_check_that_the_plan_refuses_is_not_tried(
+    wrapper: list[str], admins: list[int], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    script = tmp_path / "check"
+    script.touch(0o755)
+    tried = []
+    monkeypatch.setattr(new_checks, "run_user_command", lambda *_arguments: tried.append(script.stat().st_uid))
+    for owner in (0, 65534):
+        os.chown(script, owner, 0)
+        try_new_check(NewCheck("web", [*wrapper, str(script)], "1", 1, admins))
+    assert tried == [0]

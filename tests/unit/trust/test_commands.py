@@ -133,7 +133,10 @@ env A/B=1 APP/x
 systemd-run -p User=nobody --uid root APP/x
 systemd-run -p 'Environment=A=1 BASH_ENV=APP/x' bash -c true
 SAFE/x86_64 APP/x
-unshare -R / APP/x""".splitlines()
+unshare -R / APP/x
+systemd-run -M .host APP/x
+sh -c 'cd APP; cd /usr; cd -; ./x'
+sh -c 'cd APP || cd /usr; ./x'""".splitlines()
 SAFE = r"""SAFE/plain APP/x
 SAFE/node1-check.sh APP/x
 /usr/bin/test -x APP/x

@@ -29,15 +29,15 @@ def check_root_command(
 ) -> list[Finding]:
     """Return a finding if root must not run a command.
 
-    ``name`` is such as ``the health check of web``. ``user`` is its user, if the operator can choose that. If that
-    user can become root by the cluster software, ``admins`` are the uids of all who can, and of root.
+    ``name`` is such as ``the health check of web``. ``user`` is its user, if the operator can choose that.
+    ``admins`` are the uids of the accounts that can become root by the cluster software. They count as root.
     """
-    if not admins:
-        command = select_root_part(command, user or "root")
-    reason = describe_unsafe_command(command, owners=admins or (0,))
+    owners = (0, *admins)
+    command = select_root_part(command, "root" if not user or is_root(user, owners) else user)
+    reason = describe_unsafe_command(command, owners=owners)
     if not reason:
         return []
-    text = f"{name} ({command[0]}) is for {f'{user}, who can become root' if admins else 'root'}, but {reason}"
+    text = f"{name} ({command[0]}) is for {'an account that can become root' if admins else 'root'}, but {reason}"
     remedy = f"Give it another user than root, such as the owner of that path. Or use {_COPY}" if is_root(user) else ""
     subject = reason.split()[-1]
     return [Finding("", text, location, subject, rule=ROOT_COMMAND_UNSAFE.name, stake=stake, remedy=remedy)]

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.needs_root
 CLUSTER_USER = "daemon"
 OTHER_USER = "nobody"
 CHECK = """<resources><primitive id="a" class="ocf" provider="steadfast" type="check"><instance_attributes id="b">
-<nvpair id="c" name="command" value="/bin/sh SCRIPT"/><nvpair id="d" name="user" value="USER"/>
+<nvpair id="c" name="command" value="WRAPPER /bin/sh SCRIPT"/><nvpair id="d" name="user" value="USER"/>
 </instance_attributes></primitive></resources>"""
 ALERT = '<alerts><alert id="a" path="SCRIPT"/></alerts>'
 
@@ -49,7 +49,20 @@ def test_the_agent_of_each_class(standard: str, name: str, tmp_path: Path, monke
     assert list_subjects(f'<resources><primitive id="a" class="{standard}" type="{name}"/></resources>') == [script]
 
 
-@pytest.mark.parametrize("configuration", [ALERT, CHECK.replace("USER", CLUSTER_USER)])
+def build_check(user: str, wrapper: str = "") -> str:
+    return CHECK.replace("USER", user).replace("WRAPPER", wrapper)
+
+
+@pytest.mark.parametrize(
+    "configuration",
+    [
+        ALERT,
+        build_check(CLUSTER_USER),
+        build_check("root", f"runuser -u {CLUSTER_USER} --"),
+        build_check("bin", f"sudo -u {CLUSTER_USER}"),
+    ],
+    ids=["alert", "check", "runuser", "sudo"],
+)
 @pytest.mark.parametrize("owner", ["root", CLUSTER_USER, OTHER_USER])
 def test_the_account_of_the_cluster_counts_as_root(configuration: str, owner: str, tmp_path: Path) -> None:
     script = write_script(tmp_path / "script", owner)
@@ -58,4 +71,9 @@ def test_the_account_of_the_cluster_counts_as_root(configuration: str, owner: st
 
 def test_another_account_may_run_any_script(tmp_path: Path) -> None:
     script = write_script(tmp_path / "script", OTHER_USER)
-    assert list_subjects(CHECK.replace("USER", "bin").replace("SCRIPT", script)) == []
+    assert list_subjects(build_check("bin").replace("SCRIPT", script)) == []
+
+
+def test_root_runs_no_script_of_the_clusters_account(tmp_path: Path) -> None:
+    script = write_script(tmp_path / "script", CLUSTER_USER)
+    assert list_subjects(build_check("root").replace("SCRIPT", script)) == [script]

@@ -45,7 +45,7 @@ from ..read.files import describe_cib, extract_message, turn_logging_off
 from ..read.group_agents import list_agents
 from ..read.local import read_local_resources
 from ..read.replicas import refuse_demotion, wait_for_replicas
-from ..read.root_commands import check_alert, check_commands
+from ..read.root_commands import check_alert, check_commands, list_admins
 from ..read.status import Move
 from ..read.summary import read_promotion_scores
 from ..rules.local import find_starts_beside_unit
@@ -293,7 +293,7 @@ def _validate_local_resources(cli: Cli, config: Config, validation: Validation) 
     for primitive in list_primitives(resources):
         resource = local[primitive.name]
         if primitive.agent == CHECK_AGENT and "unit" in primitive.parameters:
-            validation["findings"] += _try_check(cli, primitive)
+            validation["findings"] += _try_check(cli, primitive, list_admins(layout))
         if parse_boolean(primitive.meta.get("is-managed")) is False:
             continue
         if resource["is_enabled"]:
@@ -307,7 +307,7 @@ def _validate_local_resources(cli: Cli, config: Config, validation: Validation) 
             validation["findings"].append(replace(refusal, command=start.command).to_data())
 
 
-def _try_check(cli: Cli, check: Primitive) -> list[FindingData]:
+def _try_check(cli: Cli, check: Primitive, admins: Sequence[int]) -> list[FindingData]:
     """Try a check if it is new, and a running cluster has its service here."""
     options = check.parameters
     if not systemd.is_running(systemd.read_unit(cli.run, options["unit"], "ActiveState", "MainPID")):
@@ -320,7 +320,7 @@ def _try_check(cli: Cli, check: Primitive) -> list[FindingData]:
     if options["unit"] not in units or any(known.parameters == options for known in list_agents(cib, CHECK_AGENT)):
         return []
     target = [options["url"]] if "url" in options else shlex.split(options["command"])
-    return try_new_check(NewCheck(options["group"], target, options["user"], float(options["seconds"])))
+    return try_new_check(NewCheck(options["group"], target, options["user"], float(options["seconds"]), admins))
 
 
 def _has_pending_changes(config: Config, validation: Validation) -> bool:

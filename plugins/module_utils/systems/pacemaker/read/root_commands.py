@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import grp
 import pwd
 from collections.abc import Iterator
@@ -18,17 +19,15 @@ from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
 from ..config.layout import COMMON_PATH, TRUST_PATH, Layout, list_agent_paths
 
 
-def _find_admins(layout: Layout) -> dict[str, int]:
-    """Return name -> uid of those who may change the CIB, and so run any command as root. Before its package, 0."""
-    admins = {"root": 0, layout["user"]: 0}
-    names = [layout["user"]]
+def list_admins(layout: Layout) -> list[int]:
+    """Return the uids of those who may change the CIB, and so run any command as root."""
+    names = ["root", layout["user"]]
+    gid = None
     with contextlib.suppress(KeyError):
         group = grp.getgrnam(layout["user_group"])
-        names += [*group.gr_mem, *(account.pw_name for account in pwd.getpwall() if account.pw_gid == group.gr_gid)]
-    for name in names:
-        with contextlib.suppress(KeyError):
-            admins[name] = pwd.getpwnam(name).pw_uid
-    return admins
+        names += group.gr_mem
+        gid = group.gr_gid
+    return [account.pw_uid for account in pwd.getpwall() if account.pw_name in names or account.pw_gid == gid]
 
 
 def check_commands(primitive: Primitive, layout: Layout) -> Iterator[Finding]:
@@ -36,18 +35,16 @@ def check_commands(primitive: Primitive, layout: Layout) -> Iterator[Finding]:
     if primitive.agent not in (CHECK_AGENT, CLOUD_AGENT):
         return
     user = primitive.parameters.get("user", "")
-    admins = _find_admins(layout)
-    uids = list(admins.values()) if user != "root" and user in admins else []
     for key, value in primitive.parameters.items():
         if key.endswith("command"):
             name = f"the {key} of {primitive.name}"
-            yield from check_root_command(name, split_words(value), user=user, stake="failover", admins=uids)
+            check = functools.partial(check_root_command, name, split_words(value), user=user, stake="failover")
+            yield from check() or check(admins=list_admins(layout))
 
 
 def check_alert(alert: Element, layout: Layout) -> list[Finding]:
     """Return the same for the agent of an alert. Pacemaker's own account runs it."""
-    uids = list(_find_admins(layout).values())
-    return check_root_command(f"the alert {get_id(alert)}", [alert.get("path", "")], user=layout["user"], admins=uids)
+    return check_root_command(f"the alert {get_id(alert)}", [alert.get("path", "")], admins=list_admins(layout))
 
 
 def check_root_commands(cib: Element, layout: Layout) -> Iterator[Finding]:
