@@ -13,7 +13,8 @@ major_changes:
 security_fixes:
   - heartbeat, keepalived, pacemaker - the owner of a script became root if a check or a ``cloud_address`` ran it by an interpreter or a wrapper, as in
     ``/bin/sh /opt/app/check.sh``. So did the owner of the interpreter in a ``#!`` line. One rule now judges the whole command. See ``SECURITY.md``.
-  - pacemaker - that rule also judges agents of the classes ``service`` and ``nagios``, fence agents such as ``external/ssh``, alerts, and checks of ``hacluster``.
+  - pacemaker - that rule also judges agents of the classes ``service`` and ``nagios``, fence agents such as ``external/ssh``, alerts, and what a check
+    runs as ``hacluster``.
   - heartbeat - the daemon asks that rule before each script of a service, fence agent, hook and ``respawn`` command, too.
   - keepalived - while a health check failed on all nodes, any host could take the VIP from them with packets of IP protocol 51.
     ``health_checks`` and ``arp_check`` now believe only the members, and listen to AH only if the instance uses it.
