@@ -41,7 +41,7 @@
       ansible.builtin.import_role: {name: steadfast.ha.pacemaker, rolespec_validate: false}
 
 # The addresses of the members are known by now. A member that is down keeps its firewall rule.
-- name: Open the firewall of qnetd for the members
+- name: Let the members reach qnetd
   hosts: *qnetd
   become: true
   gather_facts: false
