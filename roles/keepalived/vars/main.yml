@@ -16,7 +16,8 @@ __keepalived_vip_entries: >-
 __keepalived_needs:
   addresses: "{{ keepalived_addresses.values() | flatten }}"
   vips: >-
-    {{ __keepalived_vip_entries | select('string') | list + __keepalived_vip_entries | map(attribute='ip', default='') | map('string') | list }}
+    {{ (__keepalived_vip_entries | select('string') | list + __keepalived_vip_entries | map(attribute='ip', default='') | map('string') | list)
+       | select | map('regex_replace', '/.*', '') | list }}
   # The daemon watches the directory of its maintenance file. The policy of EL does not allow that for etc_t.
   selinux_contexts: "{{ {keepalived_config_dir: 'keepalived_var_run_t'} if ansible_facts.os_family | default('') == 'RedHat' else {} }}"
   firewall:
