@@ -8,6 +8,8 @@
     - name: Install the daemon
       steadfast.ha.heartbeat_zipapp:
         dest: "{{ heartbeat_zipapp_path }}"
+      # Another version needs a restart.
+      when: __heartbeat_node.action != 'reload'
 
     - name: Keep a dated copy of files that this role did not write
       ansible.builtin.command:

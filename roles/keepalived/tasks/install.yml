@@ -11,6 +11,9 @@
 
 - name: Test the new files again
   ansible.builtin.include_tasks: ../../cluster/tasks/retest.yml
+  vars:
+    # The first test has listened for other routers with the same id.
+    keepalived_listen_seconds: 0
   when: __cluster_plan.retests_after_packages
 
 - name: Install the user and support files
