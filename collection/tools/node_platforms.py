@@ -76,7 +76,7 @@ def build_params(host: str, os_family: str = "Debian", **variables: Any) -> Para
     defaults = {name.removeprefix("node_"): value for name, value in DEFAULTS.items()}
     defaults.update(host=host, name=host, members=["a", "b"], addresses=addresses, firewall_addresses=addresses)
     play = {"needs": {}, "openings": [], "is_limited": False, "client_ports": None, **variables}
-    play = {"clusters": {}, "owners": {}, "cluster_names": {}, "play_variables": [], **play}
+    play = {"clusters": {}, "cluster_names": {}, "play_variables": [], **play}
     play.setdefault("scope", [*scope.CHORES, *scope.SETTINGS])
     files = ROOT / "roles" / "node" / "files"
     defaults["__node_distribution"] = {"package_names": read_package_names(os_family)}

@@ -16,27 +16,29 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.pipeline.operations.lock import DIRECTORY, Lock, parse_holder
 from ..plugin_utils.runtime.ansible_internals import get_command_option
 from ..plugin_utils.runtime.connection import watch_connection
-from ..plugin_utils.runtime.locks import is_kept, keep_lock, release_locks
+from ..plugin_utils.runtime.locks import find_lost_lock, is_kept, keep_lock, release_locks
 from ..plugin_utils.runtime.output import print_warning
 
 
 class TaskResult(TypedDict):
     """The result of one member."""
 
-    #: the refusal, if this member or an earlier one has the lock of another run
+    #: why the run has to stop: this member or an earlier one has the lock of another run, or a lock is lost
     error: str
 
 
 class ActionModule(ActionBase):
     def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> TaskResult:
-        """Take the lock. A member that cannot take it blocks nothing."""
+        """Take the lock. A member that cannot take it blocks nothing. Without ``system``, only check the locks."""
         super().run(tmp, task_vars)
         spec = {
-            "system": {"type": "str", "required": True},
-            "hosts": {"type": "list", "elements": "str", "required": True},
+            "system": {"type": "str"},
+            "hosts": {"type": "list", "elements": "str", "default": []},
             "error": {"type": "str", "default": ""},
         }
         arguments = self.validate_argument_spec(argument_spec=spec)[1]
+        if not arguments["system"]:
+            return {"error": find_lost_lock()}
         host = str(self._task.delegate_to)
         if arguments["error"] or self._task.check_mode or is_kept(arguments["system"], host):
             return {"error": arguments["error"]}

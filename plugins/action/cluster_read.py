@@ -158,9 +158,7 @@ class ActionModule(StepAction):
         except Exception as error:  # A template can raise anything.
             raise ValidationError(f"a variable of the role {name} is invalid: {error}") from None
         if self.host in self._variables[f"{name}_members"]:
-            openings = self.read_variable(f"{name}_firewall_openings") or []
-            play["openings"] += openings
-            play["owners"] = {opening["name"]: name for opening in openings}
+            play["openings"] += self.read_variable(f"{name}_firewall_openings") or []
             if service_name := self._variables.get(f"{name}_service_name"):
                 play["cluster_names"] = {name: [service_name]}
         return play

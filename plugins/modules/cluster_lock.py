@@ -16,14 +16,13 @@ author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: [steadfast.ha.reading, steadfast.ha.reading.step]
 options:
   system:
-    description: Name of the system, which is that of its role.
+    description: Name of the system, which is that of its role. Without it, the task checks that no lock is lost.
     type: str
-    required: true
   hosts:
     description: All members, for the message.
     type: list
     elements: str
-    required: true
+    default: []
   error:
     description: The refusal of an earlier member. With it, the lock is not taken.
     type: str

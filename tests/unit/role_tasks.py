@@ -180,5 +180,5 @@ def list_node_tasks(plan: Plan) -> list[str]:
     """Return what the role node runs, for a plan of ``node_plans``."""
     if not (plan.details["pending"] or plan.details["checks_health"]):
         return []
-    result = {"error": "", "node": plan.details, "prepares": True}
+    result = {"error": "", "is_check_mode": False, "node": plan.details, "prepares": True}
     return _Walk("node", plan, __cluster_plan=result).run("change.yml")

@@ -49,8 +49,6 @@ class FirewallParams(TypedDict):
     #: those of the systems, then those of the inventory
     firewall_openings: list[Opening]
     system_openings: list[Opening]
-    #: the name of an opening -> its system
-    opening_owners: dict[str, str]
     #: system -> what tells the cluster of this play from others of that system on the host
     cluster_names: dict[str, str]
     #: the names of the ``node_firewall_openings`` that the play sets, and not the inventory

@@ -54,8 +54,6 @@ class PlayInput(TypedDict):
     #: system -> the members, for each cluster of this host
     clusters: dict[str, list[str]]
     openings: list[Opening]
-    #: the name of an opening -> its system
-    owners: dict[str, str]
     #: see ``FirewallParams``
     cluster_names: dict[str, list[str]]
     #: Those of sysctl and firewall_openings that the inventory does not set. If the play does, they belong to its
@@ -205,10 +203,8 @@ def _parse_firewall(host_input: HostInput) -> FirewallParams:
         ports = [
             entry["port"] for entry in declared if entry["port"] in ports or (has_services and not entry["address"])
         ]
-    owners = {**play["owners"], **{f"{system} igmp": system for system in multicast_systems}}
     is_of_play = "firewall_openings" in play["play_variables"]
     return {
-        "opening_owners": owners,
         "cluster_names": {system: " ".join(sorted(set(names))) for system, names in play["cluster_names"].items()},
         "play_openings": [opening["name"] for opening in user_openings if is_of_play],
         "firewall_openings": [*system_openings, *user_openings],

@@ -256,7 +256,6 @@ def _find_owners(params: Params, state: State) -> dict[str, list[str]]:
     """Return opening -> the systems that it belongs to. An opening of the inventory belongs to none."""
     # The play of qnetd has openings and no system.
     owners = {opening["name"]: params["systems"] or [opening["name"]] for opening in params["system_openings"]}
-    owners.update({name: [system] for name, system in params["opening_owners"].items()})
     earlier = {entry["name"]: entry.get("systems", []) for entry in members.read_openings(state).get("openings", ())}
     owners.update({name: sorted({*earlier.get(name, ()), *params["systems"]}) for name in params["play_openings"]})
     return owners

@@ -55,7 +55,6 @@ def describe_play(action: StepAction, scope: Sequence[str]) -> PlayInput:
         clusters=to_builtin(MEMBER.get(action.task_vars)["clusters"]),
         # A playbook of the collection may need more ports, as for qnetd.
         openings=action.read_variable("__node_openings_of_play", []),
-        owners={},
         cluster_names=action.read_variable("__node_cluster_names", {}),
         play_variables=[name for name in ("sysctl", "firewall_openings") if f"node_{name}" not in inventory],
         is_limited=bool(action.task_vars.get("ansible_limit")),

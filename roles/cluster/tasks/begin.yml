@@ -15,7 +15,7 @@
   changed_when: true
   when:
     - __cluster_plan.is_check_mode
-    - __cluster_files.validation.is_pending or __cluster_files.node.validation.is_pending | default(false)
+    - __cluster_files.validation.is_pending | default(false) or __cluster_files.node.validation.is_pending | default(false)
 
 - name: Record what the node has now, for an uninstall
   steadfast.ha.cluster_record:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Check that this run still has the lock
-  steadfast.ha.cluster_lock_check:
+  steadfast.ha.cluster_lock:
   register: __cluster_lock_check
   run_once: true
 

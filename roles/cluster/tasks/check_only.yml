@@ -15,3 +15,7 @@
 - name: Verify the cluster
   ansible.builtin.include_tasks: "{{ role_path }}/tasks/check_cluster.yml"
   when: __cluster_stage.is_verifying
+
+- name: Report the result
+  ansible.builtin.include_tasks: ../../cluster/tasks/result.yml
+  when: __cluster_stage.is_verifying

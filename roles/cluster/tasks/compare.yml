@@ -27,7 +27,7 @@
       run_once: true
 
 - name: Check that the hosts of the batch need no change
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/make_plan.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/plan.yml"
 
 - name: End the work on this cluster
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/end.yml"

@@ -9,7 +9,7 @@
       ansible.builtin.include_tasks: ../../cluster/tasks/install_for_node.yml
 
     - name: Read the nodes again, because a package can bring files that the settings change
-      ansible.builtin.include_tasks: ../../cluster/tasks/make_plan.yml
+      ansible.builtin.include_tasks: ../../cluster/tasks/plan.yml
       vars:
         cluster_done: tools
 
@@ -24,7 +24,7 @@
       when: __cluster_plan.node.checks_health
 
     - name: Repeat the checks that had to wait for names or ports
-      ansible.builtin.include_tasks: ../../cluster/tasks/make_plan.yml
+      ansible.builtin.include_tasks: ../../cluster/tasks/plan.yml
       vars:
         cluster_done: settings
       when: __cluster_plan.retests_after_settings

@@ -4,6 +4,6 @@
 
 # After the packages of a system. Only the installed program can test its files. That can still refuse, or add steps.
 - name: Test the new files with the installed packages
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/make_plan.yml"
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/plan.yml"
   vars:
     cluster_done: packages

@@ -12,6 +12,3 @@
 
 - name: Write a document through each node
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/test_write.yml"
-
-- name: Report the result
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/result.yml"

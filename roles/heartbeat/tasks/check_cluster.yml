@@ -9,6 +9,3 @@
 
 - name: Verify the cluster and its nodes
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/verify.yml"
-
-- name: Report the result
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/result.yml"

@@ -15,6 +15,3 @@
       tolerates: "{{ __cluster_host.params.tolerates | default([]) }}"
       expected_resources: "{{ __cluster_host.params.expected_resources | default({}) }}"
       simulates_failover: true
-
-- name: Report the result
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/result.yml"

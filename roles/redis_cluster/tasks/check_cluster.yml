@@ -30,6 +30,3 @@
     # While a node is drained, another one may have to hold most masters. That is a warning then.
     cluster_expected: "{{ __redis_cluster_own_values.connection | combine({'check_majority': not __redis_cluster_own_values.has_drained}) }}"
     cluster_wait: "{{ redis_cluster_settle_timeout }}"
-
-- name: Report the result
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/result.yml"

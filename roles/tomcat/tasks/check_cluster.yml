@@ -39,6 +39,3 @@
          else __tomcat_discovery }}
     # Longer than a balancer needs to try a failed worker again. With the defaults of mod_jk, that is two minutes.
     cluster_wait: "{{ 130 if __cluster_host.state.is_discovered | default(false) or __cluster_host.params.former_units | default([]) else 30 }}"
-
-- name: Report the result
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/result.yml"

@@ -39,7 +39,7 @@
   loop: "{{ __cluster_files.validation.units }}"
 
 - name: Test the files that need the user and the directories
-  ansible.builtin.include_tasks: ../../cluster/tasks/make_plan.yml
+  ansible.builtin.include_tasks: ../../cluster/tasks/plan.yml
   vars:
     cluster_done: install
   when: __cluster_plan.details.needs_second_test

@@ -41,7 +41,6 @@ def make_play(*systems: str) -> dict[str, Any]:
         "needs": {system: {} for system in systems},
         "clusters": {system: CLUSTERS[system] for system in systems},
         "openings": [{"name": system, "port": 7000 + len(system), "from": CLUSTERS[system]} for system in systems],
-        "owners": {system: system for system in systems},
         **dict.fromkeys(["manage_firewall", "manage_hosts", "manage_ssh_trust", "stagger_updates"], True),
     }
 
@@ -88,12 +87,10 @@ def test_an_earlier_block_stays_and_gets_new_members(request_: dict[str, Any]) -
     assert "192.0.2.2 a\n192.0.2.3 b\n" in state["files"][layout.HOSTS]
 
 
-def test_one_play_for_both_systems_and_one_for_each_give_the_same_machine() -> None:
-    for first, second in itertools.permutations([[CLUSTERS], [[name] for name in CLUSTERS]]):
-        state = make_state()
-        for systems in first:
-            simulate_run(state, **make_play(*systems))
-        assert [list(simulate_run(state, **make_play(*systems))) for systems in first + second] == [[]] * 3
+@pytest.mark.parametrize("order", list(itertools.permutations(CLUSTERS)))
+def test_the_runs_of_two_systems_change_nothing_of_each_other(order: tuple[str, ...]) -> None:
+    state = make_state()
+    assert [bool(simulate_run(state, **make_play(system))) for system in order * 2] == [True, True, False, False]
 
 
 @pytest.mark.parametrize("is_limited", [False, True])

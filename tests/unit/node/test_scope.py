@@ -70,7 +70,6 @@ class Site:
             scope=scope.SETTINGS,
             needs={system: {"sysctl": {setting: 1}}},
             openings=[{"name": system, "protocol": "tcp", "port": port, "from": HOSTS}],
-            owners={system: system},
             cluster_names={system: [system]},
         )
 

@@ -52,7 +52,7 @@ def test_the_lock_ends_with_the_run(tmp_path: Path, ending: str) -> None:
 
 def test_a_run_stops_when_another_one_has_taken_its_lock(tmp_path: Path) -> None:
     take_away = {"raw": r"printf 'run 7\nalice on laptop\n' >steadfast-lock-web"}
-    wait = {"steadfast.ha.cluster_lock_check": {}, "register": "check", "until": "check.error != ''", "retries": 30}
+    wait = {"steadfast.ha.cluster_lock": {}, "register": "check", "until": "check.error != ''", "retries": 30}
     change = {"include_role": {"name": "steadfast.ha.cluster", "tasks_from": "check_lock"}}
     output = run_tasks(tmp_path, TAKE, take_away, wait, change, {"raw": "touch changed"})
     assert "alice on laptop" in output
