@@ -15,6 +15,8 @@ __pacemaker_qdevice_packages: [corosync-qdevice]
 __pacemaker_agent_packages: [resource-agents, fence-agents-all]
 __pacemaker_agent_aliases:
   fence-agents: [fence-agents-all]
+# Here the package of an agent requires its programs.
+__pacemaker_agent_programs: {}
 __pacemaker_repositories: [highavailability]
 __pacemaker_environment_file: /etc/sysconfig/pacemaker
 __pacemaker_selinux_rules: []

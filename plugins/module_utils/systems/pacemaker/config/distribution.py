@@ -17,6 +17,8 @@ class Distribution(TypedDict):
     agent_packages: list[str]
     #: pattern of a name that other distributions have -> the packages with these agents here
     agent_aliases: dict[str, list[str]]
+    #: a package that the package of the agents only recommends -> the patterns of the fence agents that need it
+    agent_programs: dict[str, list[str]]
     repositories: list[str]
     environment_file: str
 
