@@ -79,6 +79,15 @@ def explain_outage(run: Run) -> str:
 
 def format_headline(report: Report) -> str:
     """Return the whole report in one sentence."""
+    steps = report.get("steps")
+    if not steps:
+        return _summarize_runs(report)
+    if failed := [step["title"] for step in steps if step["verdict"] == "fail"]:
+        return f"The rehearsal has failed: {', '.join(failed)}"
+    return f"The rehearsal has passed: {_summarize_runs(report) if report['runs'] else 'no drill was played'}"
+
+
+def _summarize_runs(report: Report) -> str:
     runs = report["runs"]
     count = f"{len(runs)} drill{'s' if len(runs) != 1 else ''}"
     failed = sum(run["verdict"] == "fail" for run in runs)

@@ -4,12 +4,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from xml.sax.saxutils import escape, quoteattr
 
 from ..analysis.measures import HEALTH
 from ..analysis.verdict import Verdict
 from .formatting import format_measure, format_time
-from .types import Report, Run
+from .types import Report, Run, StepResult
 
 
 def _strip_control_characters(text: str) -> str:
@@ -53,8 +54,23 @@ def _render_suite(run: Run) -> str:
     return "\n".join([head, *(_render_case(run, row) for row in run["verdicts"]), "  </testsuite>"])
 
 
+def _render_steps(steps: Sequence[StepResult]) -> str:
+    verdicts = [step["verdict"] for step in steps]
+    lines = [
+        f'  <testsuite name="Rehearsal" tests="{len(steps)}" failures="{verdicts.count("fail")}" errors="0" '
+        f'skipped="{verdicts.count("untested")}" time="{sum(step["seconds"] for step in steps):.3f}">'
+    ]
+    for step in steps:
+        element = {"fail": "failure", "untested": "skipped"}.get(step["verdict"])
+        body = f"<{element} message={_quote(step['detail'])}/>" if element else ""
+        head = f'<testcase classname="Rehearsal" name={_quote(step["title"])} time="{step["seconds"]:.3f}">'
+        lines.append(f"    {head}{body}</testcase>")
+    return "\n".join([*lines, "  </testsuite>"])
+
+
 def render_junit(report: Report) -> str:
     """Return the report as JUnit XML, with a final newline."""
-    suites = "\n".join(_render_suite(run) for run in report["runs"])
+    steps = [_render_steps(report["steps"])] if "steps" in report else []
+    suites = "\n".join([*steps, *map(_render_suite, report["runs"])])
     name = _quote(report["title"])
     return f'<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name={name}>\n{suites}\n</testsuites>\n'

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ...catalogue.wrapping import wrap_rows
+from ...catalogue.wrapping import wrap_rows, wrap_text
 from .formatting import explain_outage, find_longest_outage_us, format_headline, format_measure, format_verdict
 from .types import Report, Run
 
@@ -29,6 +29,16 @@ def format_table(head: Sequence[str], rows: Sequence[Sequence[str]], right: Sequ
 
 def render_text(report: Report) -> str:
     """Return the report as text for a terminal, with a final newline."""
+    if "steps" not in report:
+        return "\n".join([report["title"], "", *_list_fault_lines(report), "", format_headline(report), ""])
+    steps = [[step["title"], format_verdict(step["verdict"]), step["detail"]] for step in report["steps"]]
+    parts = [format_headline(report), "", format_table(["STEP", "VERDICT", "DETAIL"], steps), ""]
+    parts += [*_list_fault_lines(report), ""] if report["runs"] else []
+    differences = [wrap_text(f"  - {text}") for text in report["differences"]]
+    return "\n".join([*parts, "How the twin differs from production:", *differences, ""])
+
+
+def _list_fault_lines(report: Report) -> list[str]:
     rows = []
     for run in report["runs"]:
         fault = run["title"]
@@ -47,8 +57,7 @@ def render_text(report: Report) -> str:
                 ]
             )
             fault = ""
-    parts = [report["title"], ""]
-    parts.append(format_table(["FAULT", "PROBE", "OUTAGE", "BUDGET", "VERDICT"], rows, right=(2, 3)))
+    parts = [format_table(["FAULT", "PROBE", "OUTAGE", "BUDGET", "VERDICT"], rows, right=(2, 3))]
     reasons = []
     for run in report["runs"]:
         lines = [explain_outage(run)] if run.get("cause") and find_longest_outage_us(run) else []
@@ -56,7 +65,7 @@ def render_text(report: Report) -> str:
     reasons += dict.fromkeys(f"  {line}" for run in report["runs"] for line in _list_untested(run))
     if reasons:
         parts += ["", "Why:", *reasons]
-    return "\n".join([*parts, "", format_headline(report), ""])
+    return parts
 
 
 def render_result(run: Run) -> str:

@@ -125,7 +125,24 @@ class Run(_NewerRunKeys):
     notes: list[str]
 
 
-class Report(TypedDict):
+class StepResult(TypedDict):
+    """One step of a rehearsal, such as the first run."""
+
+    title: str
+    #: pass, fail or untested
+    verdict: str
+    seconds: float
+    #: what it has shown, or the cause of its failure
+    detail: str
+
+
+class _RehearsalKeys(TypedDict, total=False):
+    steps: list[StepResult]
+    #: how the twin differs from production
+    differences: list[str]
+
+
+class Report(_RehearsalKeys):
     """report.json."""
 
     schema: Literal["steadfast.drill.report"]

@@ -304,3 +304,18 @@ def test_the_picture_has_a_bar_for_the_outage_of_each_probe(make_run: Make) -> N
     bars = ElementTree.fromstring(render_picture(make_run())).findall(".//*[@class='lost']")
     assert len(bars) == 2
     assert all(float(bar.attrib["width"]) > 10 for bar in bars)
+
+
+@pytest.mark.parametrize("extension", ["html", "md", "txt"])
+@pytest.mark.parametrize("has_drills", [True, False])
+def test_a_rehearsal_has_verdict_steps_faults_and_differences_in_this_order(
+    extension: str, has_drills: bool, make_run: Make, make_report: Make
+) -> None:
+    report = make_report(make_run(title="The fault"))
+    report["runs"] *= has_drills
+    report["steps"] = [{"title": "Second run", "verdict": "fail", "seconds": 1.0, "detail": "The cause"}]
+    report["differences"] = ["The difference"]
+    text = RENDERINGS[extension](check_report(json.loads(json.dumps(report))))
+    parts = ["has failed: Second run", "The cause", *["The fault"] * has_drills, "differs from", "The difference"]
+    assert sorted(parts, key=text.index) == parts
+    assert '<failure message="The cause"/>' in RENDERINGS["xml"](report)
