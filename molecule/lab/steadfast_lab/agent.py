@@ -48,7 +48,10 @@ def serve(lab: Lab) -> None:
             for network in plan.networks
         ]
 
-    cache = PackageCache(is_open=lab.state.image.startswith(other_images.PREFIX))
+    if plan.is_twin:
+        cache = PackageCache(hosts=frozenset(plan.package_sources), tunnels=frozenset(plan.package_sources))
+    else:
+        cache = PackageCache(is_open=lab.state.image.startswith(other_images.PREFIX))
     for packages, power in netns.call_inside(netns.get_path(identity.netns), open_listeners):
         power_server = PowerServer(power, lab.state.power_token, lambda: Lab.open(identity.lab, identity.root))
         for server in (CacheServer(packages, cache), power_server):

@@ -3,7 +3,7 @@
 """A caching HTTP proxy for apt and dnf. It is the only way out of a lab, and reaches only Debian's archive.
 
 The mirrors of another image are not known. For such a lab the proxy is open: it reaches the web ports of any host, and
-passes HTTPS through without caching it.
+passes HTTPS through without caching it. That of a twin is never open: it reaches the package sources of its plan.
 
 Package files and by-hash index files never change and are kept; everything else is fetched again when it is older
 than `FRESH_SECONDS`, and served stale when the archive cannot be reached. Several processes may share one directory:
@@ -96,9 +96,16 @@ class PackageCache:
     """The directory of cached files, and the connection to the archive."""
 
     def __init__(
-        self, directory: Path | None = None, hosts: frozenset[str] | None = None, *, is_open: bool = False
+        self,
+        directory: Path | None = None,
+        hosts: frozenset[str] | None = None,
+        *,
+        tunnels: frozenset[str] = frozenset(),
+        is_open: bool = False,
     ) -> None:
         self.is_open = is_open
+        #: the hosts whose HTTPS is passed through
+        self.tunnels = tunnels
         self.directory = directory or get_cache_directory() / "packages"
         self.hosts = frozenset() if is_open else hosts or list_allowed_hosts()
         self._locks: dict[str, threading.Lock] = {}
@@ -206,7 +213,7 @@ class _Handler(BaseHTTPRequestHandler):
     def do_CONNECT(self) -> None:
         self.close_connection = True
         host, _, port = self.path.rpartition(":")
-        if not self.server.cache.is_open or port != str(HTTPS_PORT):
+        if not (self.server.cache.is_open or host in self.server.cache.tunnels) or port != str(HTTPS_PORT):
             self._send_status(403, "this lab reaches package archives only")
             return
         try:

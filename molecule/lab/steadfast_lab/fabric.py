@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The lab's network: one namespace with a bridge per network and one end of every cable (a veth pair).
 
-The namespace has no link to the host and does not forward. So nodes cannot reach the outside, names and routes
+The namespace has no link to the host. So nodes cannot reach the outside, names and routes
 cannot collide with the host's, and the host's firewall sees no frame. For packages and the power service, the lab's
 agent listens on the addresses of the bridges.
 """
@@ -20,14 +20,14 @@ from .errors import LabError
 from .run import run
 from .topology import NodePlan, Plan
 
-# Bridged frames must not visit a layer-3 firewall; and nothing is ever routed between the lab's networks.
+# Bridged frames must not visit a layer-3 firewall.
 SYSCTLS = {
     "net.bridge.bridge-nf-call-iptables": "0",
     "net.bridge.bridge-nf-call-ip6tables": "0",
     "net.bridge.bridge-nf-call-arptables": "0",
-    "net.ipv4.ip_forward": "0",
-    "net.ipv6.conf.all.forwarding": "0",
 }
+# Only a twin routes between its networks.
+FORWARDING = ("net.ipv4.ip_forward", "net.ipv6.conf.all.forwarding")
 
 
 def list_host_networks() -> list[Network]:
@@ -104,7 +104,8 @@ class Fabric:
         available_sysctls = run(
             ["ip", "netns", "exec", self.namespace, "sysctl", "-a", "-N"], check=False
         ).stdout.split()
-        wanted = [f"{name}={value}" for name, value in SYSCTLS.items() if name in available_sysctls]
+        settings = {**SYSCTLS, **dict.fromkeys(FORWARDING, str(int(plan.is_twin)))}
+        wanted = [f"{name}={value}" for name, value in settings.items() if name in available_sysctls]
         run(["ip", "netns", "exec", self.namespace, "sysctl", "-q", "-w", *wanted])
 
     def plug(self, plan: Plan, node: NodePlan, pid: int, unplugged: Iterable[str] = ()) -> None:
@@ -128,6 +129,9 @@ class Fabric:
                 f"addr add {cable.ipv6}/{ipaddress.ip_network(network.ipv6).prefixlen} dev {cable.interface} nodad",
                 f"link set {cable.interface} up",
             ]
+        if plan.is_twin:
+            first = plan.network(node.cables[0].network)
+            node_commands += [f"route add default via {router}" for router in (first.router, first.router6)]
         self.run_ip(*fabric_commands)
         run(["nsenter", "-t", str(pid), "-n", "ip", "-batch", "-"], stdin="\n".join(node_commands) + "\n")
 

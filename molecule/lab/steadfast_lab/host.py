@@ -45,6 +45,13 @@ def list_missing_packages() -> list[str]:
     return sorted(missing)
 
 
+def check_host() -> None:
+    """Raise LabError unless this process can build a lab."""
+    require_root()
+    if missing := list_missing_packages():
+        raise LabError(f"missing on this host: {', '.join(missing)}; run: make prerequisites")
+
+
 def _get_sysctl_path(name: str) -> Path:
     return Path("/proc/sys") / name.replace(".", "/")
 

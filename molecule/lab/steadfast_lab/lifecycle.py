@@ -45,12 +45,14 @@ def up(root: Path, topology: Path, *, name: str | None = None, release: str | No
 
     The nodes are made of `base_image` if that is given, else of the Debian `release` or that of the topology.
     """
-    host.require_root()
-    missing = host.list_missing_packages()
-    if missing:
-        raise LabError(f"missing on this host: {', '.join(missing)}; run: make prerequisites")
+    host.check_host()
     data = read_topology(topology)
     plan = make_plan(data, seed=hash_checkout(root), taken=list_host_networks(), name=name, release=release)
+    return build_lab(root, plan, base_image)
+
+
+def build_lab(root: Path, plan: Plan, base_image: str) -> Lab:
+    """Do what `up` does, for a finished plan. Raises LabError."""
     identity = Identity(root, plan.lab)
     engine = find_engine()
     host.raise_limits()

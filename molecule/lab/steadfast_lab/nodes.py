@@ -39,6 +39,25 @@ else
   sed -i -e '/^proxy=/d' -e "/^\\[main\\]/a proxy=$3" /etc/dnf/dnf.conf
 fi
 """
+# A container shares the kernel, the disks and the watchdog with its host. A twin gets none of these devices, and can
+# change only the settings of its own network. For each setting among the further arguments, a plain file stands in.
+TWIN_PREBOOT = """
+find /dev -xdev \\( -type b -o -type c \\( -name 'watchdog*' -o -name 'ipmi*' -o -name 'sg[0-9]*' -o -name 'nvme*' \\
+  -o -name control -o -name loop-control -o -name mem -o -name port \\) \\) -delete
+mount -o remount,bind,ro /sys
+for path in /proc/sys/* /proc/sysrq-trigger; do
+  if [ -e "$path" ] && [ "$path" != /proc/sys/net ]; then mount --rbind -o ro "$path" "$path"; fi
+done
+shift 3
+mkdir -p /var/lib/steadfast-twin
+for name; do
+  path=/proc/sys/$(echo "$name" | tr . /)
+  copy=/var/lib/steadfast-twin/$name
+  if [ ! -f "$path" ]; then continue; fi
+  if [ ! -e "$copy" ]; then cat "$path" >"$copy"; fi
+  mount --bind "$copy" "$path"
+done
+"""
 
 
 def _parse_unit_names(output: str) -> list[str]:
@@ -63,6 +82,10 @@ class Machines:
     def create(self, node: NodePlan) -> None:
         """Make the machine's disk: a container that has not been started yet."""
         labels = {CHECKOUT_LABEL: self.identity.checkout, LAB_LABEL: self.identity.lab, "org.steadfast.node": node.name}
+        volumes = {} if self.state.plan.is_twin else self._make_volumes()
+        self.engine.create(self.identity.container(node.name), self.state.image, node.hostname, labels, volumes)
+
+    def _make_volumes(self) -> dict[str, str]:
         # The fork server and the bytecode cache, for Ansible's connection.
         volumes = {str(Path(__file__).resolve().parents[1] / "inside"): f"{SCRIPTS}:ro"}
         bytecode_directory = self.identity.directory.parents[1] / "bytecode" / "machines"
@@ -74,7 +97,7 @@ class Machines:
             directory = self.identity.directory / "shared"
             directory.mkdir(parents=True, exist_ok=True)
             volumes[str(directory)] = self.state.plan.shared
-        self.engine.create(self.identity.container(node.name), self.state.image, node.hostname, labels, volumes)
+        return volumes
 
     def boot(self, node: NodePlan) -> None:
         """Start a machine: same disk, same addresses, a new boot id. Returns as soon as init runs."""
@@ -117,8 +140,9 @@ class Machines:
     def _run_preboot_script(self, node: NodePlan, pid: int) -> None:
         router = self.state.plan.network(node.cables[0].network).router
         proxy = f"http://{router}:{PACKAGE_PORT}"
-        enter = ["nsenter", "-t", str(pid), "-m", "-p", "--", "/bin/sh", "-c", PREBOOT, "sh"]
-        run([*enter, node.hostname, str(uuid.uuid4()), proxy])
+        script = PREBOOT + TWIN_PREBOOT if self.state.plan.is_twin else PREBOOT
+        enter = ["nsenter", "-t", str(pid), "-m", "-p", "--", "/bin/sh", "-c", script, "sh"]
+        run([*enter, node.hostname, str(uuid.uuid4()), proxy, *self.state.plan.sysctl_stand_ins])
 
     def wait_ready(self, node: NodePlan) -> str:
         """Wait until systemd has finished booting; return `running` or `degraded`.

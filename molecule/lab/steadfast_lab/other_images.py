@@ -83,6 +83,13 @@ def read_distribution(engine: Engine, base: str) -> Distribution:
     return parse_os_release(engine.call(*command, base, "/etc/os-release"))
 
 
+def list_package_sources(engine: Engine, base: str) -> list[str]:
+    """Return the hosts that the repositories of the local image `base` name."""
+    script = "cat /etc/apt/sources.list /etc/apt/sources.list.d/* /etc/yum.repos.d/* 2>/dev/null; true"
+    command = ["run", "--rm", "--network", "none", *engine.list_limits(), "--entrypoint", "sh"]
+    return sorted(set(re.findall(r"(?m)^[^#\n]*?https?://([^/\s]+)", engine.call(*command, base, "-c", script))))
+
+
 def ensure_image(engine: Engine, base: str) -> str:
     """Return the name of the node image that is made of the local image `base`. Build it if it is missing."""
     recipe = json.dumps([engine.call("image", "inspect", "--format", "{{.Id}}", base), SETUP, images.FILES])

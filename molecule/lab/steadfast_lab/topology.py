@@ -90,6 +90,12 @@ class Plan:
     shared: str = ""
     """Path of a directory that all machines share. Empty if there is none."""
     os_family: str = "Debian"
+    is_twin: bool = False
+    """Whether it stands in for a user's machines. Then its networks are routed, and its nodes get `TWIN_PREBOOT`."""
+    package_sources: tuple[str, ...] = ()
+    """For a twin, the hosts that the package cache forwards to."""
+    sysctl_stand_ins: tuple[str, ...] = ()
+    """For a twin, the kernel settings for which it has plain files."""
 
     def node(self, name: str) -> NodePlan:
         """Return a node by name. Raises LabError if it is unknown."""
@@ -128,6 +134,9 @@ def plan_from_dict(data: Mapping[str, Any]) -> Plan:
         ),
         shared=data.get("shared", ""),
         os_family=data.get("os_family", "Debian"),
+        is_twin=data.get("is_twin", False),
+        package_sources=tuple(data.get("package_sources", ())),
+        sysctl_stand_ins=tuple(data.get("sysctl_stand_ins", ())),
     )
 
 
