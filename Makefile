@@ -25,13 +25,15 @@ SPREAD := --numprocesses auto --dist worksteal -o faulthandler_timeout=600
 BUILD := $(if $(STEADFAST_BUILT),,build)
 # For stages that need root. In CI, sudo cannot ask for a password.
 AS_ROOT := $(if $(filter 0,$(shell id -u)),,sudo $(if $(CI),--non-interactive) --preserve-env)
+# --NAME='VALUE', if there is a value.
+option = $(if $(2),--$(1)='$(2)')
 
 export ANSIBLE_INJECT_FACT_VARS := false
 # A stage must not pick up collections or settings of the user's.
 unexport ANSIBLE_CONFIG ANSIBLE_COLLECTIONS_PATH ANSIBLE_COLLECTIONS_PATHS ANSIBLE_ROLES_PATH PYTHONPATH PYTHONDONTWRITEBYTECODE
 
 ##@ See it work
-.PHONY: help demo gameday
+.PHONY: help demo gameday rehearse
 help: ## List the targets
 	@awk -f $(TOOLS)/help.awk $(MAKEFILE_LIST)
 
@@ -41,6 +43,10 @@ demo: containers prepare ## Two nodes, a VIP, three faults, a verdict: make demo
 gameday: containers prepare ## Every fault of a system, one after the other: make gameday [SYSTEM=heartbeat]
 	@$(PYTHON_ENV) $(TOOLS)/demo.py gameday $(or $(SYSTEM),heartbeat)
 
+rehearse: lab ## Your inventory on a twin in containers: make rehearse INVENTORY=FILE [PLAYBOOK=FILE] [FROM=REV] [RELEASE=trixie] [IMAGE=NAME] [KEEP=1]
+	@$(AS_ROOT) molecule/lab/rehearse $(call option,inventory,$(INVENTORY)) $(call option,playbook,$(PLAYBOOK)) $(call option,from,$(FROM)) \
+		$(call option,release,$(RELEASE)) $(call option,image,$(IMAGE)) $(if $(filter-out 0,$(KEEP)),--keep)
+
 ##@ Prepare
 .PHONY: prepare prerequisites setup venv containers lab
 prepare: prerequisites setup ## Install what a fresh Debian machine lacks (the other targets do this themselves)
@@ -49,7 +55,7 @@ prerequisites: ## Install missing Debian packages (sudo when not root)
 	@$(TOOLS)/prerequisites $(PACKAGES)
 
 # These need no browser and no linter. So they also work on Ubuntu, which has other names for them.
-lab: PACKAGES := --lab
+lab rehearse: PACKAGES := --lab
 demo gameday: PACKAGES := $(if $(filter elasticsearch tomcat,$(SYSTEM)),--lab,--base)
 
 setup: prerequisites venv ## Install the Debian packages and the pinned tools

@@ -39,6 +39,7 @@ repository: https://example.org/steadfast.ha
 build_ignore:
   # hidden: tooling, caches, version control
   - .*
+  - examples/site/.github
   # tooling of this checkout
   - Makefile
   - conftest.py

@@ -18,6 +18,7 @@ CI_TEST := $(TEST) ansible-lint short-plays simulation short-fuzz $(INTEGRATION:
 	$(addprefix core-,pacemaker keepalived redis_cluster)
 CONTROLLER := ansible-lint plays-oldest plays-newest rendered sanity site
 GATE := $(CHECK) $(CONTROLLER) workflows $(DAEMON) $(INTEGRATION) $(addprefix example-,readme site $(SYSTEMS)) \
+	$(addprefix rehearsal-,readme $(SYSTEMS)) rehearsals \
 	$(MAIN_SCENARIOS:%=oldest-%) $(MAIN_SCENARIOS:%=newest-%) core-heartbeat_interop matrix-sample
 LONG_LISTS := $(addprefix long-,$(filter-out heartbeat_devices,$(MAIN_SCENARIOS) $(SIDE_SCENARIOS)))
 ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
@@ -25,7 +26,7 @@ ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix newest-,$(SIDE_SCENARIOS) node) oldest-tutorials \
 	$(foreach kind,alone verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux \
 	$(addprefix workload-,haproxy postgresql large_redis java_apps lvs web_stack) \
-	$(addprefix upgrade-,guide $(SYSTEMS)) \
+	$(addprefix upgrade-,guide $(SYSTEMS)) rehearsal-web_stack \
 	$(addprefix cloud-,heartbeat keepalived pacemaker) $(addprefix slow-,unit simulation soak fuzz)
 ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
 
@@ -35,7 +36,8 @@ BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-plays short-fuzz slow-
 # Beside another cluster, a long list also takes nearly twice as long.
 ALONE := long-% other-debian-% upgrade-% \
 	$(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux \
-	$(foreach kind,core oldest newest example alone verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
+	rehearsal-web_stack \
+	$(foreach kind,core oldest newest example rehearsal alone verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
 
 # One stage, with its output in a file, its progress on the screen, and its result in the log.
 stage.%:
@@ -87,7 +89,13 @@ verbs-%: lab ## The same with each verb and a patch night, while a client watche
 	@$(call in_lab,example-$*) $(LAB_PYTEST) tests/examples --example $*
 
 alone-%: lab ## The play in the README of a system's role, which has that role alone
-	@$(call in_lab,alone-$*) $(LAB_PYTEST) tests/alone --system $*
+	@$(LAB_PYTEST) 'tests/rehearsal/test_examples.py::test_the_play_of_a_role_runs_twice[$*]'
+
+rehearsal-%: lab ## A rehearsal of the first example of a system's page, of the readme, or of web_stack
+	@$(LAB_PYTEST) tests/rehearsal/test_examples.py -k 'passes and $*'
+
+rehearsals: lab ## Rehearsals with mistakes, and with a playbook that tries to reach production
+	@$(LAB_PYTEST) --ignore=tests/rehearsal/test_examples.py tests/rehearsal
 
 estates-%: lab ## Check up and adopt clusters of a system that shell scripts have built
 	@$(LAB_PYTEST) tests/estates --system $*

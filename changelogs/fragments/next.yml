@@ -4,6 +4,9 @@
 
 major_changes:
   - >-
+    ``make rehearse`` builds a twin of your inventory in containers, runs your playbook and the drills on it, and writes one report. With ``FROM``,
+    it measures the outage of a change. See ``docs/rehearse.md``.
+  - >-
     The role of each system works alone. Ports, kernel settings, names, clock, watchdog and SELinux are steps of its own plan, by the same ``node_*``
     variables. A play that also lists ``steadfast.ha.node`` still works.
   - The role ``node`` does the chores that you ask for, such as networks, disks and packages. The playbooks run it only on hosts where it has one.
@@ -34,6 +37,9 @@ security_fixes:
   - checkup - a local user could keep the real Apache from being read, by an application whose name is not UTF-8.
 
 bugfixes:
+  - >-
+    pacemaker - on Debian, ``fence_ipmilan`` could not fence, because nothing installed ``ipmitool``. The role now installs the programs that your fence
+    agents run, such as ``ipmitool``, ``snmp`` and ``sg3-utils``.
   - A sound cluster printed a warning in each run. Advice, accepted risks and most of what was not checked are now notes of verify.
   - A run with changes no longer warns twice of the same finding.
   - A remedy no longer advises a value that the inventory has, and names the role ``node`` where it needs that role.

@@ -1,0 +1,7 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rehearses a user's inventory on a twin in containers. ``docs/rehearse.md`` is its page.
+
+``repository`` copies the user's files, and ``sandbox`` runs Ansible on that copy. ``survey`` reads the inventory there.
+``networks``, ``boards`` and ``limits`` plan the twin, and ``twin`` builds it. ``story`` plays the steps.
+"""

@@ -1,0 +1,84 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The report of a rehearsal: that of the drills, with the steps before them and the differences after them."""
+
+from __future__ import annotations
+
+import importlib
+import json
+import platform
+import sys
+import time
+from collections.abc import Mapping, Sequence
+from importlib.metadata import version
+from pathlib import Path
+
+from steadfast_lab import Lab
+
+from .sandbox import COLLECTIONS, Sandbox
+from .settings import FILE_NAME, Settings
+from .story import Step
+from .twin import TwinPlan
+
+
+def list_differences(plan: TwinPlan, lab: Lab, settings: Settings, replaced: Mapping[str, object]) -> list[str]:
+    """Return how the twin differs from production. It has no value of a variable: that may be secret."""
+    layout = plan.layout
+    machines = "; ".join(
+        f"{host} " + ", ".join(f"{cable.interface} {cable.ipv4}" for cable in node.cables)
+        for host, node in layout.machines.items()
+    )
+    networks = "; ".join(f"{network.ipv4} and {network.ipv6}, router {network.router}" for network in layout.networks)
+    lists = {
+        f"{FILE_NAME} overrides these variables": list(settings.variables),
+        "The rehearsal overrides these, because all containers share one value": [
+            f"{name} = {value}" for name, value in replaced.items()
+        ],
+        "These hosts are left out, by --limit": plan.survey.left_out,
+        "These files are stand-ins": [f"{path} is {source}" for path, source in settings.files.items()],
+        "These names are in /etc/hosts, and there is no DNS": [f"{name} {ip}" for name, ip in plan.names.items()],
+        "The twin's router answers the pings to": plan.pinged,
+        "These boards are simulated, and never lose their own power": [
+            f"{board.host} at {board.address}" for board in plan.boards
+        ],
+    }
+    return [
+        f"The machines are new containers of {lab.state.plan.release}. They have no data, and none of your software "
+        "but what your playbooks install.",
+        f"They share the processors, the memory, the clock and Linux {platform.release()} of one machine, and their "
+        "facts say so. They have no disks, no watchdog and no SELinux.",
+        "Kernel settings outside of net.* have no effect. Plain files stand in for the usual ones, and for those in "
+        "your *_sysctl variables. The others are read-only, and so is /sys.",
+        f"The networks are {networks}. Nothing is filtered or delayed between them. The machines have: {machines}.",
+        "Nothing else can be reached, but for the package sources.",
+        "Ansible logs in directly, with a key of the rehearsal. sudo asks for no password. It is ansible-core "
+        f"{version('ansible-core')}, without your callbacks, fact cache and environment variables.",
+        "The drills switch the power of the containers. They use none of your drill_power_* variables.",
+        *(f"{text}: {', '.join(entries)}." for text, entries in lists.items() if entries),
+    ]
+
+
+def write_report(
+    directory: Path, sandbox: Sandbox, steps: Sequence[Step], differences: Sequence[str], about: Mapping[str, str]
+) -> str:
+    """Write all files of the report, and return it as text."""
+    sys.path.append(str(COLLECTIONS))
+    reports = importlib.import_module("ansible_collections.steadfast.ha.plugins.plugin_utils.drill.report")
+    report = reports.create_report(f"Rehearsal of {sandbox.repository.inventory}", time.time_ns())
+    for step in steps:
+        for name, label in step.reports.items():
+            text = sandbox.read_file(f"{name}/report.json")
+            drills = reports.check_report(json.loads(text)) if text else {"runs": [], "about": {}}
+            report["about"].update(drills["about"])
+            for run in drills["runs"]:
+                title = ": ".join(filter(None, [label, run["title"]]))
+                report = reports.add_run(report, {**run, "id": f"{name}-{run['id']}", "title": title}, time.time_ns())
+    report["about"].update(about)
+    report["steps"] = [
+        {"title": step.title, "verdict": step.verdict, "seconds": step.seconds, "detail": step.detail} for step in steps
+    ]
+    report["differences"] = list(differences)
+    if any(step.verdict == "fail" for step in steps):
+        report["verdict"] = "fail"
+    reports.write_report(str(directory), report)
+    return str(reports.render_text(report))

@@ -1,0 +1,95 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Our examples pass a rehearsal with the text that the docs print. ``examples/rehearsals`` has all that differs."""
+
+from __future__ import annotations
+
+import json
+import shutil
+import subprocess
+import zipfile
+from typing import TYPE_CHECKING
+
+import pytest
+import yaml
+from steadfast_examples import EXAMPLES, HERE, ROOT, read_first_block
+
+if TYPE_CHECKING:
+    from tests.rehearsal.conftest import Site
+
+pytestmark = pytest.mark.logged
+
+SYSTEMS = [name for name in EXAMPLES if name != "readme"]
+SHOP = {
+    "WEB-INF/web.xml": """<web-app><distributable/>
+        <servlet><servlet-name>cart</servlet-name><jsp-file>/index.jsp</jsp-file></servlet>
+        <servlet-mapping><servlet-name>cart</servlet-name><url-pattern>/cart</url-pattern></servlet-mapping>
+    </web-app>""",
+    "index.jsp": "<%= session.getId() %>",
+    "health.jsp": '<%@ page session="false" %>OK',
+}
+
+
+def add_stand_ins(site: Site) -> str:
+    """Add the files that the optional file names, and return the option for the Debian release."""
+    path = site.directory / "rehearsal.yml"
+    settings = path.read_text(encoding="utf-8") if path.exists() else ""
+    if "shop.war" in settings:
+        with zipfile.ZipFile(site.directory / "shop.war", "w") as archive:
+            for name, text in SHOP.items():
+                archive.writestr(name, text)
+    if "elasticsearch.tar.gz" not in settings:
+        return "--release=bookworm"
+    source = json.loads(subprocess.check_output([HERE / "lab", "archive", "elasticsearch"]))
+    shutil.copyfile(source["path"], site.directory / "elasticsearch.tar.gz")
+    site.write("checksum", source["checksum"])
+    return "--release=trixie"
+
+
+def check_report(site: Site) -> None:
+    report = site.read_report()
+    assert {step["verdict"] for step in report["steps"]} == {"pass"}
+    assert "power_off" in [run["fault"]["kind"] for run in report["runs"]]
+    assert {run["verdict"] for run in report["runs"]} == {"pass"}
+
+
+@pytest.mark.parametrize("example", [name for name in EXAMPLES if name != "pacemaker"])
+def test_a_first_example_passes(site: Site, example: str) -> None:
+    site.write_example(example)
+    assert site.rehearse(add_stand_ins(site)) == 0
+    check_report(site)
+
+
+@pytest.mark.parametrize("release", ["bookworm", "trixie"])
+def test_pacemaker_passes_and_fences_by_ipmi(site: Site, release: str) -> None:
+    site.write_example("pacemaker")
+    assert site.rehearse(f"--release={release}") == 0
+    check_report(site)
+    report = site.read_report()
+    [lost] = [run["fault"]["target"] for run in report["runs"] if run["fault"]["kind"] == "power_off"]
+    assert f"{lost} on" in report["about"]["switched by IPMI"]
+
+
+def test_web_stack_passes(site: Site) -> None:
+    shutil.copytree(ROOT / "inventories" / "web_stack", site.directory, dirs_exist_ok=True)
+    (site.directory / "hosts.yml").rename(site.directory / "inventory.yml")
+    site.write("rehearsal.yml", (ROOT / "examples/rehearsals/web_stack.yml").read_text(encoding="utf-8"))
+    assert site.rehearse(add_stand_ins(site)) == 0
+    check_report(site)
+
+
+@pytest.mark.parametrize("system", SYSTEMS)
+def test_the_play_of_a_role_runs_twice(site: Site, system: str) -> None:
+    text = read_first_block(ROOT / "roles" / system / "README.md")
+    [play] = yaml.safe_load(text)
+    assert play["roles"] == [f"steadfast.ha.{system}"]
+    site.write_groups(system)
+    site.write("site.yml", text)
+    if system == "pacemaker":
+        # Its web server needs nginx, and only the role node would install node_packages.
+        site.write(
+            "nginx.yml", [{"hosts": "all", "become": True, "tasks": [{"apt": {"name": "nginx", "policy_rc_d": 101}}]}]
+        )
+        site.write("rehearsal.yml", (site.directory / "rehearsal.yml").read_text() + "prepare: nginx.yml\n")
+    assert site.rehearse(add_stand_ins(site), "--without-drills") == 0
+    assert {step["verdict"] for step in site.read_report()["steps"]} == {"pass"}
