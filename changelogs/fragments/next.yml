@@ -40,6 +40,8 @@ bugfixes:
   - >-
     pacemaker - on Debian, ``fence_ipmilan`` could not fence, because nothing installed ``ipmitool``. The role now installs the programs that your fence
     agents run, such as ``ipmitool``, ``snmp`` and ``sg3-utils``.
+  - pacemaker - if a fence device does not start, the message says what to check.
+  - heartbeat - plan and ``hbctl check --live`` warn if a device with IPMI lacks ``ipmitool``.
   - A sound cluster printed a warning in each run. Advice, accepted risks and most of what was not checked are now notes of verify.
   - A run with changes no longer warns twice of the same finding.
   - A remedy no longer advises a value that the inventory has, and names the role ``node`` where it needs that role.
@@ -80,6 +82,7 @@ breaking_changes:
   - >-
     The modules ``cluster_health`` and ``cluster_state`` are internal now. Use ``SYSTEM_info``, or ``tasks_from: verify``. Do not rely on their options and
     results ``absent``, ``baseline``, ``expected``, ``last``, ``msg``, ``notes``, ``parts``, ``problems``, ``state``, ``strict``, ``verdict`` and ``wait``.
+  - The internal module ``cluster_lock_check`` is now a part of ``cluster_lock``.
   - cluster - the role no longer takes ``cluster_system`` and ``cluster_tasks``. Use the role of the system.
   - >-
     keepalived, pacemaker - the programs ``steadfast-run``, ``steadfast-check``, ``steadfast-arp-check``, ``steadfast-firewall-check``, ``check``,

@@ -65,7 +65,9 @@ def test_every_file_names_its_source_or_says_that_it_has_none() -> None:
 def test_the_agents_of_an_inventory_get_the_names_of_the_distribution(release: str, expected: str) -> None:
     agents = ["resource-agents", "fence-agents-ipmilan", "fence-agents-sbd"]
     run = make_run("pacemaker", make_facts(release), pacemaker_agent_packages=agents, pacemaker_web_servers=[])
-    assert run.render().configs["web1"]["packages"]["agents"] == expected.split()
+    # The example has fence_ipmilan. Debian's package of it does not require ipmitool.
+    programs = ["ipmitool"] if release != "Rocky 9" else []
+    assert run.render().configs["web1"]["packages"]["agents"] == [*expected.split(), *programs]
 
 
 def test_variables_replace_the_values_of_the_distribution() -> None:

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import ipaddress
 import os
+import re
 from dataclasses import replace
 
 from .addresses import list_address_warnings
@@ -20,6 +21,9 @@ from .staticnet import StaticAddress, find_static_addresses
 _ROOM_FOR_ALIAS = 13  # an interface name of at most 15 characters, with ":0"
 #: Where Pacemaker keeps its configuration: since version 1.1.8, and before.
 _CIBS = ("/var/lib/pacemaker/cib/cib.xml", "/var/lib/heartbeat/crm/cib.xml")
+#: These run ipmitool, which Debian's packages of them do not require.
+_IPMI_DEVICE = re.compile(r"(fence_(ipmilan(plus)?|idrac|imm|ilo[345])|external/ipmi)$")
+_IPMITOOL = "/usr/bin/ipmitool"
 
 
 def check_interfaces(loaded: LoadResult, machine: Machine, severity: Severity) -> tuple[Diagnostic, ...]:
@@ -212,12 +216,15 @@ def _check_fencing(loaded: LoadResult, machine: Machine) -> list[Diagnostic]:
     diagnostics = []
     if loaded.settings is not None:
         for device in loaded.settings.fences:
+            position = loaded.positions["stonith", device.type]
             if not machine.is_executable(device.program()):
                 package = "fence-agents" if device.is_agent() else "cluster-glue"
                 message = f"{escape_word(device.program())} is not installed. It comes with the package {package}"
-                diagnostics.append(
-                    Diagnostic(Severity.ERROR, *loaded.positions["stonith", device.type], message, device.type)
-                )
+                diagnostics.append(Diagnostic(Severity.ERROR, *position, message, device.type))
+            if _IPMI_DEVICE.search(device.type) and not machine.is_executable(_IPMITOOL):
+                # No error: the agent may have been given another path.
+                message = f"this device cannot fence without {_IPMITOOL}. Install the package ipmitool"
+                diagnostics.append(Diagnostic(Severity.WARNING, *position, message, device.type))
     return diagnostics
 
 

@@ -100,3 +100,12 @@ def test_what_is_not_installed(directory: Write, machine: Any) -> None:
     ]
     machine.executables = ("/usr/sbin/fence_x", "/usr/sbin/stonith")
     assert check_live(result, machine, "/etc/ha.d").errors() == ()
+
+
+@pytest.mark.parametrize("device", ["fence_ipmilan ip=192.0.2.5", "external/ipmi node2 192.0.2.5 admin secret lan"])
+def test_a_board_needs_ipmitool(directory: Write, machine: Any, device: str) -> None:
+    result = load(directory, f"stonith_host * {device}\n")
+    machine.executables = ("/usr/sbin/fence_ipmilan", "/usr/sbin/stonith")
+    assert "Install the package ipmitool" in " ".join(list_messages(check_live(result, machine, "/etc/ha.d")))
+    machine.executables += ("/usr/bin/ipmitool",)
+    assert "ipmitool" not in " ".join(list_messages(check_live(result, machine, "/etc/ha.d")))

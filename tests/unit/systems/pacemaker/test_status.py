@@ -82,6 +82,8 @@ def test_a_failed_start_is_reported_with_the_reason_and_the_next_step() -> None:
         "vip does not run: start on node1 failed (Couldn't find device). See 'journalctl --unit=pacemaker' there. "
         "After the repair, run 'crm_resource --cleanup --resource=vip'"
     ]
+    status["resources"]["vip"]["agent"] = "stonith:fence_ipmilan"
+    assert "check its address, user name and password" in list_start_failures(status, [])[0]
     assert list_start_failures(status, ["vip"]) == []
     assert list_start_failures({**status, "maintenance_mode": True}, []) == []
     status["resources"]["vip"]["target_role"] = "Stopped"

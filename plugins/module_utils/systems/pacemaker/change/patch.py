@@ -32,6 +32,9 @@ from ..read.cli import Cli, are_tools_installed, read_cib_from_disk
 from ..read.status import Move
 from ..rules.status import format_reason
 
+#: Pacemaker keeps no reason why a fence agent has failed.
+_DEVICE_HINT = "A fence device starts only if its agent can log in: check its address, user name and password. "
+
 
 class Report(TypedDict):
     """The result of the module pacemaker_cib, which documents the keys. It has no secrets."""
@@ -198,8 +201,9 @@ def list_start_failures(status: Status, undeclared: Collection[str]) -> list[str
             if failure["resource"] == name
         ]
         if failures and not resource["active"] and resource["target_role"] != "Stopped" and name not in undeclared:
+            hint = _DEVICE_HINT if resource["agent"].startswith("stonith:") else ""
             messages.append(
-                f"{name} does not run: {'; '.join(failures)}. See 'journalctl --unit=pacemaker' there. "
+                f"{name} does not run: {'; '.join(failures)}. {hint}See 'journalctl --unit=pacemaker' there. "
                 f"After the repair, run 'crm_resource --cleanup --resource={name}'"
             )
     return messages
