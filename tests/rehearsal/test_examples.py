@@ -70,6 +70,19 @@ def test_pacemaker_passes_and_fences_by_ipmi(site: Site, release: str) -> None:
     assert f"{lost} on" in report["about"]["switched by IPMI"]
 
 
+def test_heartbeat_passes_and_fences_by_ipmi(site: Site) -> None:
+    site.write_example("readme")
+    devices = [
+        {"type": "fence_ipmilan", "node": node, "parameters": f"ip={board} username=fence password=stand-in-1"}
+        for node, board in (("web1", "203.0.113.12"), ("web2", "203.0.113.11"))
+    ]
+    packages = ["fence-agents-ipmilan", "ipmitool"]
+    site.write("group_vars/all.yml", {"heartbeat_fence_devices": devices, "node_packages": packages})
+    assert site.rehearse("--release=trixie") == 0
+    check_report(site)
+    assert "web1 on" in site.read_report()["about"]["switched by IPMI"]
+
+
 def test_web_stack_passes(site: Site) -> None:
     shutil.copytree(ROOT / "inventories" / "web_stack", site.directory, dirs_exist_ok=True)
     (site.directory / "hosts.yml").rename(site.directory / "inventory.yml")

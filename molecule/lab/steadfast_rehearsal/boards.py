@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -57,12 +57,8 @@ def plan_boards(hosts: Sequence[Host], settings: Mapping[str, Mapping[str, str]]
     """Return a board for each host that has one. Raises LabError for a device that cannot be simulated."""
     entries: dict[str, dict[str, str]] = {}
     for host in hosts:
-        for name, entry in _list_pacemaker_boards(host, hosts):
-            entries.setdefault(name, entry)
-        for device in _list_devices(host, "heartbeat_fence_devices"):
-            _check_agent(str(device.get("type")), "heartbeat_fence_devices")
-            # The device has its parameters in a file on the node, which the rehearsal cannot read beforehand.
-            entries.setdefault(host.name, {})
+        for name, entry in (*_list_pacemaker_boards(host, hosts), *_list_heartbeat_boards(host, hosts)):
+            entries[name] = entries.get(name) or entry
     boards = []
     for name in {**entries, **settings}:
         if name not in [host.name for host in hosts]:
@@ -100,21 +96,46 @@ def _check_agent(agent: str, variable: str) -> None:
 
 
 def _list_pacemaker_boards(host: Host, hosts: Sequence[Host]) -> Iterator[tuple[str, dict[str, str]]]:
-    by_node_name = {other.variables.get("pacemaker_node_name") or other.name: other.name for other in hosts}
     secrets = host.variables.get("pacemaker_secrets") or {}
     for device in _list_devices(host, "pacemaker_fence_devices"):
         _check_agent(str(device.get("agent")), "pacemaker_fence_devices")
         parameters = {**(device.get("parameters") or {}), **(secrets.get(device.get("name")) or {})}
-        entry = {
-            key: str(parameters[name])
-            for key, names in _PARAMETERS.items()
-            for name in names
-            if parameters.get(name) is not None
-        }
         nodes = device.get("nodes") or device.get("ports") or str(parameters.get("pcmk_host_list", "")).split()
-        for node in nodes:
-            if name := by_node_name.get(node, node if node in by_node_name.values() else ""):
-                yield name, entry
+        for name in _find_hosts(nodes, hosts, "pacemaker_node_name"):
+            yield name, _select_login(parameters)
+
+
+def _list_heartbeat_boards(host: Host, hosts: Sequence[Host]) -> Iterator[tuple[str, dict[str, str]]]:
+    for device in _list_devices(host, "heartbeat_fence_devices"):
+        words = str(device.get("parameters") or "").split()
+        if device.get("type") == "external/ipmi":
+            parameters = dict(zip(("hostlist", "ip", "username", "password"), words))
+        else:
+            _check_agent(str(device.get("type")), "heartbeat_fence_devices")
+            parameters = {name: value for name, _equals, value in (word.partition("=") for word in words)}
+        if not words:
+            # They are in a file on the node, which the rehearsal cannot read beforehand.
+            yield host.name, {}
+            continue
+        user = device.get("node") or host.name
+        peers = [other.name for other in hosts if "heartbeat" in other.roles and other.name != user]
+        nodes = parameters["hostlist"].split(",") if "hostlist" in parameters else peers
+        for name in _find_hosts(nodes, hosts, "heartbeat_node_name"):
+            yield name, _select_login(parameters)
+
+
+def _find_hosts(nodes: Collection[str], hosts: Sequence[Host], variable: str) -> list[str]:
+    """Return the hosts of these nodes. A cluster knows a host by the name in ``variable``."""
+    return [host.name for host in hosts if host.variables.get(variable) in nodes or host.name in nodes]
+
+
+def _select_login(parameters: Mapping[str, object]) -> dict[str, str]:
+    return {
+        key: str(parameters[name])
+        for key, names in _PARAMETERS.items()
+        for name in names
+        if parameters.get(name) is not None
+    }
 
 
 def format_config(board: Board, address: str, switch: str) -> str:

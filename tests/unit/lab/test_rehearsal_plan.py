@@ -104,6 +104,18 @@ def test_a_board_has_the_login_of_its_device_unless_the_file_knows_better() -> N
     assert "real" not in repr(twin_plan.boards)
 
 
+def test_heartbeat_has_the_login_of_a_board_in_a_line() -> None:
+    devices = [
+        {"type": "external/ipmi", "node": "a", "parameters": "b 203.0.113.12 admin second lanplus"},
+        {"type": "fence_ipmilan", "node": "b", "parameters": "ip=203.0.113.11 login=admin passwd=first"},
+    ]
+    twin_plan = plan(make_survey(PAIR, "heartbeat", heartbeat_fence_devices=devices))
+    assert {board.host: (board.address, board.password) for board in twin_plan.boards} == {
+        "a": ("203.0.113.11", "first"),
+        "b": ("203.0.113.12", "second"),
+    }
+
+
 def test_a_change_of_the_files_does_not_change_a_board() -> None:
     secrets = {name: {"password": "new"} for name in FENCING["pacemaker_secrets"]}
     present = make_survey({**PAIR, "c": "192.0.2.13"}, **{**FENCING, "pacemaker_secrets": secrets})
