@@ -78,6 +78,7 @@ def test_heartbeat_passes_and_fences_by_ipmi(site: Site) -> None:
     ]
     packages = ["fence-agents-ipmilan", "ipmitool"]
     site.write("group_vars/all.yml", {"heartbeat_fence_devices": devices, "node_packages": packages})
+    site.write("rehearsal.yml", {"networks": [{"subnet": "198.51.100.0/29"}]})  # A small network, on the side.
     assert site.rehearse("--release=trixie") == 0
     check_report(site)
     assert "web1 on" in site.read_report()["about"]["switched by IPMI"]

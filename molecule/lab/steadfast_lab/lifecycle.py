@@ -82,7 +82,8 @@ def build_lab(root: Path, plan: Plan, base_image: str) -> Lab:
         state.save(identity, lab_state)
         _start_lab(identity, engine, lab_state)
     lab = Lab(identity, lab_state)
-    write_inventory(lab)
+    if not plan.is_twin:  # That has the user's inventory, and its networks may be too small for the lab's VIPs.
+        write_inventory(lab)
     agent_process.ensure_running(identity)
     wait_for_boot(lab, plan.nodes)
     log_progress(f"lab {plan.lab} ({plan.release}) is up: {_format_nodes(plan)}")

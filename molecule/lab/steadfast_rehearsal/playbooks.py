@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import re
 import subprocess
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -95,4 +96,5 @@ class PlaybookRun:
         if sentences:
             return " ".join(sentences)[:_LONGEST_CAUSE]
         output = self.log.read_text(encoding="utf-8", errors="replace").strip()
-        return output[-_LONGEST_CAUSE:] if "PLAY [" in output else output[:_LONGEST_CAUSE]
+        # An error that ends the whole run stands after the last heading.
+        return re.split(r"(?m)^(?:PLAY|TASK) \[.*\n", output)[-1].strip()[:_LONGEST_CAUSE]

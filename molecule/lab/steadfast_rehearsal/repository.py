@@ -72,7 +72,7 @@ class Repository:
             parser.read(self.directory / "ansible.cfg", encoding="utf-8")
         except (configparser.Error, ValueError) as error:
             raise LabError(f"{self.directory / 'ansible.cfg'} cannot be read: {error}") from None
-        return os.environ.get(variable) or parser.get("defaults", key, fallback=default)
+        return os.environ.get(variable) or str(parser.get("defaults", key, fallback=default))
 
     def list_search_paths(self) -> dict[str, list[Path]]:
         """Return environment variable -> where the user's Ansible finds collections, roles and callbacks."""

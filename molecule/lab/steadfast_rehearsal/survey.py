@@ -76,11 +76,8 @@ class Survey:
 def read_inventory(sandbox: Sandbox, copy: Path, name: str, log_directory: Path) -> Survey:
     """Return all hosts of a copy of the repository. Raises LabError."""
     repository = sandbox.repository
-    playbooks = {
-        (repository.playbook or repository.directory / "site.yml").parent: [
-            _format_play(yaml.compose("hosts: all").value)
-        ]
-    }
+    beside = repository.playbook.parent if repository.playbook else repository.directory
+    playbooks = {beside: [_format_play(_compose_entries("hosts: all"))]}
     for path, play in _list_plays(repository.playbook, repository.root, copy) if repository.playbook else ():
         playbooks.setdefault(path.parent, []).append(play)
     # Beside the user's playbooks, because group_vars and vars_files are found from there.
@@ -115,9 +112,13 @@ def _list_plays(playbook: Path, root: Path, copy: Path, depth: int = 0) -> Itera
             yield playbook, _format_play(kept)
 
 
+def _compose_entries(text: str) -> list[tuple[yaml.Node, yaml.Node]]:
+    return [entry for document in yaml.compose_all(text) for entry in document.value]
+
+
 def _format_play(entries: Sequence[tuple[yaml.Node, yaml.Node]]) -> str:
     """Return a playbook that surveys the hosts of a play. Its entries are nodes, so that tags such as !vault stay."""
-    play = yaml.MappingNode("tag:yaml.org,2002:map", [*entries, *yaml.compose(_TASKS).value], flow_style=False)
+    play = yaml.MappingNode("tag:yaml.org,2002:map", [*entries, *_compose_entries(_TASKS)], flow_style=False)
     return str(yaml.serialize(yaml.SequenceNode("tag:yaml.org,2002:seq", [play], flow_style=False)))
 
 

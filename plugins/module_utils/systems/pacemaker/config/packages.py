@@ -25,7 +25,8 @@ def choose_packages(params: Params, *, has_qdevice: bool) -> Packages:
         aliases = distribution["agent_aliases"].items()
         matches = [names for pattern, names in aliases if fnmatch.fnmatch(name, pattern) and name not in names]
         agents += matches[0] if matches else [name]
-    fence_agents = [device["agent"].rpartition(":")[2] for device in params["configuration"]["fence_devices"]]
+    devices = params["configuration"]["fence_devices"]
+    fence_agents = [(device["agent"] or "").rpartition(":")[2] for device in devices]
     for package, patterns in distribution["agent_programs"].items():
         if any(fnmatch.filter(fence_agents, pattern) for pattern in patterns):
             agents.append(package)
