@@ -42,7 +42,7 @@ def check_isolation(sandbox: Sandbox, copy: Path, lab: Lab, controller: str, log
     )
 
 
-def _list_strange_links(place: str, links: Sequence[Any], own: Collection[str]) -> list[str]:
+def _list_strange_links(place: str, links: Sequence[Any], expected: Collection[str]) -> list[str]:
     """Some kernels put unused tunnel devices into each namespace. They are down."""
     names = [link["ifname"] for link in links if "UP" in link["flags"]]
-    return [f"{place} has the interface {name}" for name in names if name not in ("lo", *own)]
+    return [f"{place} has the interface {name}" for name in names if name not in ("lo", *expected)]

@@ -52,26 +52,35 @@ class _Segment:
 
 
 def plan_layout(
-    hosts: Sequence[Host], names: Mapping[str, str], settings: Sequence[NetworkSetting], reserved: Collection[str]
+    hosts: Sequence[Host],
+    names: Mapping[str, str],
+    settings: Sequence[NetworkSetting],
+    reserved: Collection[str],
+    pinged: Collection[str],
 ) -> Layout:
-    """Return networks and machines. No address of ours is one of ``reserved``, or a VIP. Raises LabError."""
-    own = _find_own_addresses(hosts, names)
+    """Return networks and machines. Raises LabError.
+
+    No address of ours is one of ``reserved``, or a VIP. Only a router may have one of ``pinged``.
+    """
+    primary = _find_primary_addresses(hosts, names)
     vips = {host.name: list(_find_interfaces([host.variables.get(name) for name in VIP_VARIABLES])) for host in hosts}
-    segments = _list_segments(own, vips, settings)
+    segments = _list_segments(primary, vips, settings)
     taken = {vip.ip for entries in vips.values() for vip in entries} | set(map(ipaddress.ip_address, reserved))
     taken |= {address for segment in segments for address in segment.hosts.values() if address}
-    labels = {**_label_hosts(own), "": CONTROLLER}
+    for_routers = set(map(ipaddress.ip_address, pinged)) - taken
+    taken |= for_routers
+    labels = {**_label_hosts(primary), "": CONTROLLER}
     cables: dict[str, list[tuple[bool, NetworkSetting, NetworkPlan, str, str]]] = {host: [] for host in labels}
     networks = []
     used = [segment.setting.subnet for segment in segments]
     for number, segment in enumerate(segments):
         # A VIP of the other family shows the second subnet of the hosts' first network.
-        first_vips = [vip for host, address in segment.hosts.items() if address == own[host] for vip in vips[host]]
+        first_vips = [vip for host, address in segment.hosts.items() if address == primary[host] for vip in vips[host]]
         other = _choose_other_subnet(segment.setting.subnet, first_vips, used)
         used.append(other)
         subnets = sorted([segment.setting.subnet, other], key=lambda subnet: subnet.version)
         given = {**segment.hosts, "": None}
-        routers = [_choose_router(subnet, segment.setting.gateway, taken) for subnet in subnets]
+        routers = [_choose_router(subnet, segment.setting.gateway, taken, for_routers) for subnet in subnets]
         mac = lab_addresses.make_mac_address("twin", "router", str(number))
         network = NetworkPlan(f"net{number}", str(subnets[0]), str(subnets[1]), routers[0], routers[1], mac)
         networks.append(network)
@@ -80,12 +89,14 @@ def plan_layout(
                 str(address) if address and address in subnet else _take_address(subnet, taken) for subnet in subnets
             )
             cables[host].append(
-                (address is not None and address == own.get(host), segment.setting, network, ipv4, ipv6)
+                (address is not None and address == primary.get(host), segment.setting, network, ipv4, ipv6)
             )
     nodes = {}
     for index, (host, entries) in enumerate(cables.items()):
         plans = []
-        for position, (_is_own, setting, network, ipv4, ipv6) in enumerate(sorted(entries, key=lambda row: not row[0])):
+        for position, (_is_first, setting, network, ipv4, ipv6) in enumerate(
+            sorted(entries, key=lambda row: not row[0])
+        ):
             interface = (host and setting.interface) or f"eth{position}"
             mac = lab_addresses.make_mac_address("twin", labels[host], network.name)
             plans.append(CablePlan(network.name, interface, f"n{index}-{position}", mac, ipv4, ipv6))
@@ -97,18 +108,18 @@ def plan_layout(
     return Layout(tuple(networks), nodes, controller)
 
 
-def _find_own_addresses(hosts: Sequence[Host], names: Mapping[str, str]) -> dict[str, Address]:
-    own: dict[str, Address] = {}
+def _find_primary_addresses(hosts: Sequence[Host], names: Mapping[str, str]) -> dict[str, Address]:
+    primary: dict[str, Address] = {}
     for host in hosts:
         address = ipaddress.ip_address(names.get(host.target, host.target))
-        twins = [name for name, other in own.items() if other == address]
+        twins = [name for name, other in primary.items() if other == address]
         if twins or address.is_loopback:
             raise LabError(
                 f"{host.name} has the address {address}, as {twins[0] if twins else 'each machine'} has. "
                 f"A twin needs one address for each host. Name one of them under 'leave_out' in {FILE_NAME}"
             )
-        own[host.name] = address
-    return own
+        primary[host.name] = address
+    return primary
 
 
 def _find_interfaces(value: object) -> Iterator[Interface]:
@@ -122,11 +133,11 @@ def _find_interfaces(value: object) -> Iterator[Interface]:
 
 
 def _list_segments(
-    own: Mapping[str, Address], vips: Mapping[str, Sequence[Interface]], settings: Sequence[NetworkSetting]
+    primary: Mapping[str, Address], vips: Mapping[str, Sequence[Interface]], settings: Sequence[NetworkSetting]
 ) -> list[_Segment]:
     segments = [_Segment(setting) for setting in settings]
     known = [vip.network for entries in vips.values() for vip in entries if vip.network.prefixlen]
-    for host, address in own.items():
+    for host, address in primary.items():
         segment = next((segment for segment in segments if address in segment.setting.subnet), None)
         if segment is None:
             usual = ipaddress.ip_network((address, _USUAL_PREFIX[address.version]), strict=False)
@@ -142,9 +153,9 @@ def _list_segments(
                     f"{subnet} and {other.setting.subnet} overlap. Name the right one under 'networks' in {FILE_NAME}"
                 )
         given = {host: ipaddress.ip_address(text) for host, text in segment.setting.addresses.items()}
-        if unknown := [host for host in given if host not in own]:
+        if unknown := [host for host in given if host not in primary]:
             raise LabError(f"networks {subnet}: the twin has no host {unknown[0]}. Correct {FILE_NAME}")
-        segment.hosts = {**given, **segment.hosts} or dict.fromkeys(own)
+        segment.hosts = {**given, **segment.hosts} or dict.fromkeys(primary)
     return segments
 
 
@@ -161,10 +172,10 @@ def _choose_other_subnet(subnet: Network, vips: Iterable[Interface], used: Seque
     return next(entry for entry in candidates if not any(map(entry.overlaps, used)))
 
 
-def _choose_router(subnet: Network, gateway: str, taken: set[Address]) -> str:
+def _choose_router(subnet: Network, gateway: str, taken: set[Address], for_routers: Collection[Address]) -> str:
     """Unless the user names it, it has the first address, as most routers do."""
     address = ipaddress.ip_address(gateway) if gateway and ipaddress.ip_address(gateway) in subnet else subnet[1]
-    if address in taken:
+    if address in taken and address not in for_routers:
         return _take_address(subnet, taken)
     taken.add(address)
     return str(address)

@@ -23,6 +23,7 @@ from .settings import FILE_NAME, Settings
 #: What a play of the user says about its hosts. Its tasks are left out.
 _PLAY_KEYS = ("hosts", "vars", "vars_files", "remote_user", "port")
 _TASKS = "{gather_facts: false, become: false, tasks: [{name: Read the variables, rehearsal_survey: {}}]}"
+_DEEPEST_IMPORT = 20
 _LOCALHOST = ("localhost", "127.0.0.1", "::1")
 _VAULT_ADVICE = (
     "Name the file with the Vault password: ANSIBLE_VAULT_PASSWORD_FILE=FILE. "
@@ -78,8 +79,9 @@ def read_inventory(sandbox: Sandbox, copy: Path, name: str, log_directory: Path)
     repository = sandbox.repository
     beside = repository.playbook.parent if repository.playbook else repository.directory
     playbooks = {beside: [_format_play(_compose_entries("hosts: all"))]}
-    for path, play in _list_plays(repository.playbook, repository.root, copy) if repository.playbook else ():
-        playbooks.setdefault(path.parent, []).append(play)
+    if repository.playbook:
+        for path, play in _list_plays(repository.playbook, repository.root, copy):
+            playbooks.setdefault(path.parent, []).append(play)
     # Beside the user's playbooks, because group_vars and vars_files are found from there.
     paths = {directory / ".rehearsal-survey.yml": plays for directory, plays in playbooks.items()}
     for path, plays in paths.items():
@@ -102,7 +104,9 @@ def _list_plays(playbook: Path, root: Path, copy: Path, depth: int = 0) -> Itera
     document = None
     with contextlib.suppress(OSError, ValueError, yaml.YAMLError):
         document = yaml.compose((copy / playbook.relative_to(root)).read_text(encoding="utf-8"))
-    for play in document.value if isinstance(document, yaml.SequenceNode) and depth < 20 else ():
+    if not isinstance(document, yaml.SequenceNode) or depth > _DEEPEST_IMPORT:
+        return
+    for play in document.value:
         entries = {key.value: (key, value) for key, value in play.value} if isinstance(play, yaml.MappingNode) else {}
         for key in ("import_playbook", "ansible.builtin.import_playbook"):
             if key in entries:

@@ -70,7 +70,7 @@ def plan_twin(survey: Survey, settings: Settings) -> TwinPlan:
     names = resolve_names([*(host.target for host in survey.hosts), *places, *pings], settings)
     pinged = {names.get(entry, entry) for entry in pings}
     reserved = {*(names.get(place, place) for place in places), *names.values()} - pinged
-    layout = plan_layout(survey.hosts, names, settings.networks, reserved)
+    layout = plan_layout(survey.hosts, names, settings.networks, reserved, pinged)
     cables = [cable for node in (*layout.machines.values(), layout.controller) for cable in node.cables]
     present = [address for cable in cables for address in (cable.ipv4, cable.ipv6)]
     present += [address for network in layout.networks for address in (network.router, network.router6)]

@@ -85,8 +85,9 @@ def check_pacemaker(row: Rendered) -> None:
     name, major = row.release.split()
     debian = "corosync pacemaker pacemaker-cli-utils pcs"
     packages = {
-        "Debian": f"{debian} resource-agents fence-agents curl",
-        "Ubuntu": f"{debian} resource-agents-base resource-agents-extra fence-agents-base fence-agents-extra curl",
+        "Debian": f"{debian} resource-agents fence-agents ipmitool curl",
+        "Ubuntu": f"{debian} resource-agents-base resource-agents-extra fence-agents-base fence-agents-extra "
+        "ipmitool curl",
     }.get(name, "corosync libknet1-plugins-all pacemaker pacemaker-cli pcs resource-agents fence-agents-all")
     rhel = f"rhel-{major}-for-x86_64-highavailability"
     repositories = {"Debian": [], "Ubuntu": ["universe"], "RHEL": [f"{rhel}-rpms", f"rhui-{rhel}-rhui-rpms"]}

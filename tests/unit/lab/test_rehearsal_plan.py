@@ -15,7 +15,7 @@ from steadfast_examples import ROOT
 from steadfast_lab import LabError
 from steadfast_lab.topology import NODE_NAME
 from steadfast_rehearsal import boards, limits, survey, twin
-from steadfast_rehearsal.settings import parse_settings
+from steadfast_rehearsal.settings import Settings, parse_settings
 from steadfast_rehearsal.survey import Host, Stack, Survey
 
 DEVICES = [
@@ -175,7 +175,7 @@ def test_the_files_of_the_page_and_the_examples_are_valid(tmp_path: Path) -> Non
     (tmp_path / "target").mkdir()
     for name in ("base.yml", "shop.war", "target/shop.war"):
         (tmp_path / name).touch()
-    assert all(parse_settings(yaml.safe_load(text), tmp_path).variables for text in texts)
+    assert all(parse_settings(yaml.safe_load(text), tmp_path) != Settings() for text in texts)
 
 
 def test_a_cluster_is_left_out_as_a_whole() -> None:

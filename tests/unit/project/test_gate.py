@@ -63,7 +63,8 @@ def test_a_late_fix_needs_only_the_stages_of_the_gate_that_it_concerns() -> None
     log("passed", *list_open())
     commit(REDIS)
     clusters = set(list_open()) - {*read_groups()["CHECK"], *read_groups()["CONTROLLER"]}
-    assert clusters == {f"{kind}-redis_cluster" for kind in ("integration", "example", "oldest", "newest")}
+    kinds = ("integration", "example", "rehearsal", "oldest", "newest")
+    assert clusters == {f"{kind}-redis_cluster" for kind in kinds}
     log("passed", *list_open())
     commit("docs/tested.md")
     assert tiers.main(["status"]) == 0
