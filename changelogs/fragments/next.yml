@@ -42,6 +42,7 @@ bugfixes:
     agents run, such as ``ipmitool``, ``snmp`` and ``sg3-utils``.
   - pacemaker - if a fence device does not start, the message says what to check.
   - heartbeat - plan and ``hbctl check --live`` warn if a device with IPMI lacks ``ipmitool``.
+  - heartbeat - the budget of a drill had no time for fencing, so a sound cluster with a fence device failed it.
   - A sound cluster printed a warning in each run. Advice, accepted risks and most of what was not checked are now notes of verify.
   - A run with changes no longer warns twice of the same finding.
   - A remedy no longer advises a value that the inventory has, and names the role ``node`` where it needs that role.

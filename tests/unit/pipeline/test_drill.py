@@ -84,8 +84,9 @@ def test_the_ports_that_the_user_has_declared_replace_the_others() -> None:
     assert list_probes(make_offer("web", VIP, 80), client_ports=declared) == {"ping": False, "port-5432": True}
 
 
-def describe_heartbeat(deadtime_ms: int, *services: str) -> Profile:
-    states = Pair().states
+def describe_heartbeat(deadtime_ms: int, *services: str, **of_standby: Any) -> Profile:
+    states: Any = Pair().states
+    states["n2"].update(of_standby)
     for state in states.values():
         state["timers_ms"] = {"deadtime": deadtime_ms, "keepalive": 100}
         state["status"]["groups"][0]["services"] = [{"name": name} for name in services]
@@ -106,6 +107,16 @@ def test_heartbeat_may_need_its_deadtime_but_not_twice_as_long(deadtime_ms: int)
 def test_a_cut_needs_consent_if_heartbeat_manages_storage(service: str) -> None:
     assert service in describe_heartbeat(5000, "apache2", service).data_risk
     assert not describe_heartbeat(5000, "apache2").data_risk
+
+
+@pytest.mark.parametrize(("held", "added_ms"), [([], 6000), (["other"], 9000)])
+def test_heartbeat_gets_the_time_to_fence_a_silent_node(held: list[str], added_ms: int) -> None:
+    plain = describe_heartbeat(2000, "Filesystem").bounds["n1"]
+    profile = describe_heartbeat(2000, "Filesystem", has_fencing=True, held_here=held)
+    fenced = profile.bounds["n1"]
+    assert fenced[Effect.SILENCE].outage_ms == plain[Effect.SILENCE].outage_ms + added_ms
+    assert fenced[Effect.STOP] == plain[Effect.STOP]
+    assert (profile.data_risk, "is fenced" in profile.warning) == ("", True)
 
 
 @pytest.mark.parametrize("advert_interval", [1, 4])

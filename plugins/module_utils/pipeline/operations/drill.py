@@ -24,6 +24,9 @@ _UNSAFE_PORTS = (22, 3306)
 _MOST_PORTS = 3
 #: A page that is forbidden or missing is an answer of the service, too.
 ANY_ANSWER = list(range(200, 500))
+#: fence_ipmilan switches off and on, waits two seconds after each (``power_wait``), and asks for the state.
+FENCING_MS = 6000
+FENCE_WARNING = "A node that is cut off or loses its power is fenced."
 
 
 @dataclass(frozen=True)

@@ -186,6 +186,8 @@ class RunningState(_NodeState, total=False):
     cloud_errors: dict[str, Optional[str]]
     #: each such group -> the timeout of its assign command (ms)
     assign_ms: dict[str, int]
+    #: whether it resets a silent peer before it takes a group
+    has_fencing: bool
     #: without those of scripts that were changed since
     failed_scripts: list[ScriptFailure]
     #: the keys of the groups that return to this node when it comes back

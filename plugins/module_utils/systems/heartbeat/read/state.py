@@ -111,6 +111,7 @@ def read_state(
     loaded = load_directory(directory)
     if daemon["running"]:
         _add_services(run, daemon, directory, loaded)
+        daemon["has_fencing"] = bool(loaded.settings and loaded.settings.fences)
         add_checks(daemon, loaded, directory, asks_provider="slow" in parts)
         damaged = find_damaged_program(systemd.parse_command(unit))
         unsafe = read_unsafe_commands(run, unit_name)

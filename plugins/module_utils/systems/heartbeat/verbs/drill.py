@@ -4,9 +4,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
+from ....daemon.core.peers.fencing import RACE_DELAY_NS
 from ....drill.profile import NO_OUTAGE, REACTION_MS, Bound, Effect, Profile
 from ....pipeline.errors import ValidationError
-from ....pipeline.operations.drill import DrillQuery, choose_vip, format_timer
+from ....pipeline.operations.drill import FENCE_WARNING, FENCING_MS, DrillQuery, choose_vip, format_timer
 from ..config.status import STORAGE, list_addresses
 from ..types import State
 
@@ -45,10 +48,9 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         move = Bound(move.outage_ms + assign_ms, format_timer("the timeout of cloud_address", assign_ms))
     deadtime_ms = state["timers_ms"]["deadtime"]
     keepalive_ms = state["timers_ms"]["keepalive"]
-    silence = Bound(
-        deadtime_ms + move.outage_ms,
-        ", and ".join(filter(None, [format_timer("heartbeat_deadtime", deadtime_ms), restart])),
-    )
+    fencing_ms = _compute_fencing_ms([entry for node, entry in query.states.items() if node != service.holder])
+    causes = [format_timer("heartbeat_deadtime", deadtime_ms), "then the node is fenced" if fencing_ms else "", restart]
+    silence = Bound(deadtime_ms + fencing_ms + move.outage_ms, ", and ".join(filter(None, causes)))
     bounds = {
         Effect.STOP: move,
         Effect.RETURN: move,
@@ -70,6 +72,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     storage = [
         entry["name"] for group in groups for entry in group.get("services", ()) if STORAGE.search(entry["name"])
     ]
+    warning = f"A node that is cut off and not fenced goes on running {', '.join(names)}." if names else ""
     return Profile(
         summary=service.summary,
         holder=service.holder,
@@ -89,6 +92,13 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             for entry in group.get("services", ())
         },
         cleanup_command="" if is_linux_ha else "hbctl cleanup",
-        data_risk=f"without fencing, {storage[0]} then runs on two nodes" if storage else "",
-        warning=f"A node that is cut off and not fenced goes on running {', '.join(names)}." if names else "",
+        data_risk=f"without fencing, {storage[0]} then runs on two nodes" if storage and not fencing_ms else "",
+        warning=FENCE_WARNING if fencing_ms else warning,
     )
+
+
+def _compute_fencing_ms(standbys: Sequence[State]) -> int:
+    """Return 0 unless each of them fences. One that holds a group may wait first, so that only one node shoots."""
+    if not standbys or not all(state.get("has_fencing") for state in standbys):
+        return 0
+    return FENCING_MS + (RACE_DELAY_NS // 1_000_000 if any(state["held_here"] for state in standbys) else 0)

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from ....drill.probe.spec import ProbeOptions
 from ....drill.profile import NO_OUTAGE, Bound, Effect, Profile
-from ....pipeline.operations.drill import DrillQuery, choose_vip, format_timer
+from ....pipeline.operations.drill import FENCE_WARNING, FENCING_MS, DrillQuery, choose_vip, format_timer
 from ..config.corosync.timers import compute_consensus_timeout, compute_token_timeout, select_totem
 from ..config.databases import get_type, list_databases, list_promoted, list_replicated
 from ..config.nodes import get_own_name
@@ -17,8 +17,6 @@ from ..types import LocalResource, State
 _ACTION_MS = 500
 _UNIT_MS = 2000
 _ELECTION_MS = 1000
-#: fence_ipmilan switches off and on, waits two seconds after each (``power_wait``), and asks for the state.
-_FENCING_MS = 6000
 #: A database writes a checkpoint, restarts or ends its recovery, and its agent is notified up to six times.
 _PROMOTION_MS = 6000
 #: These may end in the fencing of the node.
@@ -47,7 +45,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         resource["agent"].endswith(("Filesystem", "LVM-activate", "drbd")) for resource in state["resources"].values()
     )
     is_fenced = state["fencing"]["enabled"]
-    warning = "A node that is cut off or loses its power is fenced." if is_fenced else ""
+    warning = FENCE_WARNING if is_fenced else ""
     if replicated := ", ".join(list_replicated(state)):
         warning += f" A lost primary of {replicated} needs a rebuild."
     databases = ", ".join(list_databases(state))
@@ -121,7 +119,7 @@ def _compute_node_loss_bound(state: State, start_ms: float) -> Bound:
         if delay_ms:
             causes.append(format_timer("the fence delay", delay_ms))
         causes.append("then the node is fenced")
-        outage_ms += delay_ms + max(_FENCING_MS, state["cib"]["timers_ms"]["watchdog"])
+        outage_ms += delay_ms + max(FENCING_MS, state["cib"]["timers_ms"]["watchdog"])
     return Bound(outage_ms, ", ".join(causes))
 
 
@@ -130,7 +128,7 @@ def _compute_daemon_loss_bound(state: State, move: Bound, node_loss: Bound) -> B
 
     Without its daemons, a node serves until it is fenced. But a watchdog may reset it before its peers notice.
     """
-    outage_ms = _ELECTION_MS + _FENCING_MS + move.outage_ms
+    outage_ms = _ELECTION_MS + FENCING_MS + move.outage_ms
     if not state["fencing"]["enabled"] or state["cib"]["has_watchdog"] or outage_ms >= node_loss.outage_ms:
         return node_loss
     cause = "the node is fenced, and the resources start on another one"
