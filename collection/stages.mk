@@ -15,7 +15,7 @@ TEST := $(CHECK) core-heartbeat
 INTEGRATION := $(addprefix integration-,daemon redis_cluster drill lab tomcat fault elasticsearch packages)
 DAEMON := simulation short-fuzz short-soak integration-daemon
 CI_TEST := $(TEST) ansible-lint short-plays simulation short-fuzz $(INTEGRATION:%=short-%) short-soak \
-	$(addprefix core-,pacemaker keepalived redis_cluster)
+	$(addprefix core-,pacemaker keepalived redis_cluster) rehearsal-readme
 CONTROLLER := ansible-lint plays-oldest plays-newest rendered sanity site
 GATE := $(CHECK) $(CONTROLLER) workflows $(DAEMON) $(INTEGRATION) $(addprefix example-,readme site $(SYSTEMS)) \
 	$(addprefix rehearsal-,readme $(SYSTEMS)) rehearsals \
@@ -36,7 +36,7 @@ BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-plays short-fuzz slow-
 # Beside another cluster, a long list also takes nearly twice as long.
 ALONE := long-% other-debian-% upgrade-% \
 	$(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux \
-	rehearsal-web_stack \
+	rehearsal-readme rehearsal-web_stack \
 	$(foreach kind,core oldest newest example rehearsal alone verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
 
 # One stage, with its output in a file, its progress on the screen, and its result in the log.

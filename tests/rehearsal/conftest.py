@@ -61,6 +61,7 @@ class Site:
             [
                 "env",
                 "--default-signal=INT",
+                "--unset=ANSIBLE_CALLBACK_PLUGINS",  # The other tests get help by a callback.
                 *(f"{name}={value}" for name, value in variables.items()),
                 *command,
                 *options,

@@ -53,7 +53,25 @@ def check_report(site: Site) -> None:
     assert {run["verdict"] for run in report["runs"]} == {"pass"}
 
 
-@pytest.mark.parametrize("example", [name for name in EXAMPLES if name != "pacemaker"])
+def test_the_example_of_the_readme_passes(site: Site) -> None:
+    site.write_example("readme")
+    assert site.rehearse() == 0
+    check_report(site)
+    *_stops, loss, back = runs = site.read_report()["runs"]
+    assert [(run["fault"]["kind"], run["fault"]["target"]) for run in (loss, back)] == [
+        ("power_off", "web1"),
+        ("power_on", "web1"),
+    ]
+    (outage,) = loss["probes"][0]["outages"]
+    assert outage["at_most_us"] >= 1_000_000, "no node takes over long before its deadtime"
+    assert ("web1", "power_off") in {(event["node"], event["kind"]) for event in loss["events"]}
+    output = (site.report_directory / "logs" / "drills-1.log").read_text(encoding="utf-8")
+    # Each result is printed before the next drill begins.
+    assert output.index(f"PASS  {loss['title']}: ") < output.index("gives web1 its power back")
+    assert len(output.splitlines()) <= 60 * len(runs)
+
+
+@pytest.mark.parametrize("example", [name for name in SYSTEMS if name != "pacemaker"])
 def test_a_first_example_passes(site: Site, example: str) -> None:
     site.write_example(example)
     assert site.rehearse(add_stand_ins(site)) == 0
