@@ -7,14 +7,17 @@ The actions for data write the numbers below COUNT, and return those that they c
 
 from __future__ import annotations
 
+import base64
 import json
 import socket
+import ssl
 import sys
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 COUNT = 60
+PASSWORD = Path("/root/password")
 SESSIONS = Path("/root/sessions")
 
 
@@ -34,14 +37,19 @@ def list_reachable(*endpoints: str) -> list[str]:
 def ask_redis(endpoint: str, command: str) -> str:
     address, port = endpoint.split(":")
     with socket.create_connection((address, int(port)), timeout=30) as client:
-        client.sendall(f"AUTH {Path('/root/password').read_text().strip()}\r\n{command}\r\nQUIT\r\n".encode())
+        client.sendall(f"AUTH {PASSWORD.read_text().strip()}\r\n{command}\r\nQUIT\r\n".encode())
         reply = client.makefile().read().splitlines()[-2]
     return ask_redis(reply.split()[-1], command) if reply.startswith("-MOVED") else reply
 
 
 def ask_http(url: str, body: str = "", cookie: str = "") -> str:
     headers = {"Content-Type": "application/json", "Cookie": cookie}
-    with urllib.request.urlopen(urllib.request.Request(url, body.encode() or None, headers), timeout=90) as reply:
+    context = None
+    if url.startswith("https:"):
+        headers["Authorization"] = "Basic " + base64.b64encode(b"elastic:" + PASSWORD.read_bytes()).decode()
+        context = ssl.create_default_context(cafile="/root/ca.crt")
+    request = urllib.request.Request(url, body.encode() or None, headers)
+    with urllib.request.urlopen(request, timeout=90, context=context) as reply:
         return str(reply.read().decode())
 
 
@@ -53,7 +61,7 @@ def use_keys(mode: str, address: str) -> list[int]:
 
 
 def use_documents(mode: str, address: str) -> list[int]:
-    url = f"http://{address}:9200/before"
+    url = f"https://{address}:9200/before"
     if mode == "write":
         lines = [f'{{"index": {{}}}}\n{{"number": {number}}}\n' for number in range(COUNT)]
         ask_http(f"{url}/_bulk?refresh=true&wait_for_active_shards=all", "".join(lines))

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from steadfast_examples import ARTEFACT, EXAMPLES, ROOT, Example, read_example
+from steadfast_examples import ARTEFACT, EXAMPLES, ROOT, Example, read_elasticsearch_password, read_example
 from steadfast_verbs import has_changed, run_verb, watch_clients
 
 pytestmark = pytest.mark.logged
@@ -105,7 +105,8 @@ def list_probes(example: FormerExample) -> list[dict[str, object]]:
     if example.system == "elasticsearch":
         documents = {"name": "documents", "kind": "elasticsearch", "target": addresses[0], "port": 9200, "shards": 3}
         seeds = [f"{address}:9200" for address in addresses[1:]]
-        return [{**documents, "seeds": seeds, "interval_ms": 200, "timeout_ms": 2000}]
+        login = {"tls": True, "ca_file": "/root/ca.crt", "password_file": "/root/password"}
+        return [{**documents, **login, "seeds": seeds, "interval_ms": 200, "timeout_ms": 2000}]
     if example.system == "tomcat":
         user = {"kind": "session", "port": 80, "interval_ms": 200, "timeout_ms": 30000}
         pages = {"path": "/shop/count?n={number}", "read_path": "/shop/numbers", "expect_body": "numbers"}
@@ -148,6 +149,10 @@ def build_former(example: FormerExample) -> None:
     if example.system == "redis_cluster":
         example.execute("db1", "install", "--mode=600", "/etc/steadfast-redis/password", "/srv/shared/password")
         example.execute("client", "mv", "/srv/shared/password", "/root/password")
+    if example.system == "elasticsearch":
+        authority = (example.directory / "authority" / "ca.crt").read_text(encoding="utf-8")
+        for path, text in {"/root/ca.crt": authority, "/root/password": read_elasticsearch_password()}.items():
+            example.execute("client", "sh", "-c", 'umask 077; printf %s "$1" >"$0"', path, text)
 
 
 def watch_upgrade(example: FormerExample) -> list[dict[str, Any]]:
