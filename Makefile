@@ -44,6 +44,7 @@ gameday: containers prepare ## Every fault of a system, one after the other: mak
 	@$(PYTHON_ENV) $(TOOLS)/demo.py gameday $(or $(SYSTEM),heartbeat)
 
 rehearse: lab ## Your inventory on a twin in containers: make rehearse INVENTORY=FILE [PLAYBOOK=FILE] [FROM=REV] [RELEASE=trixie] [IMAGE=NAME] [KEEP=1]
+	$(if $(INVENTORY),,$(error Name your inventory: make rehearse INVENTORY=FILE. See docs/rehearse.md))
 	@$(AS_ROOT) molecule/lab/rehearse $(call option,inventory,$(INVENTORY)) $(call option,playbook,$(PLAYBOOK)) $(call option,from,$(FROM)) \
 		$(call option,release,$(RELEASE)) $(call option,image,$(IMAGE)) $(if $(filter-out 0,$(KEEP)),--keep)
 

@@ -54,12 +54,13 @@ def test_a_change_that_stops_the_service_on_all_nodes(site: Site) -> None:
     site.write("site.yml", [CLUSTER])
     site.commit()
     # Afterwards all is well again. Only a client that has watched knows better.
-    task = {"systemd_service": {"name": "heartbeat", "state": "stopped"}}
+    task = {"name": "Stop it", "systemd_service": {"name": "heartbeat", "state": "stopped"}}
     start = {"systemd_service": {"name": "heartbeat", "state": "started"}}
     site.write("site.yml", [{"hosts": "heartbeat", "become": True, "tasks": [task, {"pause": {"seconds": 5}}, start]}])
     assert site.rehearse("--from=HEAD") == 1
     title, cause = site.find_failure()
     assert (title, "budget" in cause) == (CHANGE, True)
+    assert cause.endswith("The last change before that was 'Stop it'.")
     [run] = site.read_report()["runs"]
     assert max(probe["measures"]["outage_us"] for probe in run["probes"]) > 5_000_000
 

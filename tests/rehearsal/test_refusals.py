@@ -62,6 +62,12 @@ def test_a_dynamic_inventory_that_needs_the_network(site: Site) -> None:
     check_refusal(site, "has no network", "ansible-inventory")
 
 
+def test_a_role_that_is_not_installed(site: Site) -> None:
+    site.write_example("readme")
+    site.write("site.yml", [{"hosts": "all", "roles": ["vendor.web"]}])
+    check_refusal(site, "vendor.web", "install them first")
+
+
 def test_an_encrypted_file_needs_the_password(site: Site) -> None:
     site.write_example("readme")
     site.write("group_vars/all.yml", {"heartbeat_watchdog": "/dev/watchdog"})

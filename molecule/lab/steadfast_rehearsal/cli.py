@@ -21,7 +21,7 @@ import threading
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
-from steadfast_lab import host, lifecycle
+from steadfast_lab import Lab, host, lifecycle
 from steadfast_lab.errors import LabError, log_progress
 from steadfast_lab.identity import Identity, find_checkout_root
 from steadfast_lab.topology import RELEASES
@@ -74,12 +74,18 @@ def _open_workspace(name: str, *, keeps_twin: bool) -> Iterator[Path]:
                 thread.join()
         shutil.rmtree(directory, ignore_errors=True)
         if keeps_twin and identity.directory.exists():
-            driver = identity.root / "molecule" / "lab" / "lab"
-            print(f"The twin stays. Look into it: sudo {driver} shell --lab {name} HOST")
-            print(f"Remove it: sudo {driver} down --lab {name}")
+            _print_how_to_enter(identity)
         elif identity.directory.exists():
             log_progress("removing the twin")
             lifecycle.down(identity)
+
+
+def _print_how_to_enter(identity: Identity) -> None:
+    driver = f"{'sudo ' if 'SUDO_USER' in os.environ else ''}{identity.root / 'molecule' / 'lab' / 'lab'}"
+    print("The twin stays. Look into it:")
+    for node in Lab.open(identity.lab, identity.root).state.plan.nodes:
+        print(f"  {driver} shell --lab {identity.lab} {node.name}")
+    print(f"Remove it: {driver} down --lab {identity.lab}")
 
 
 def _make_copy(files: repository.Repository, revision: str | None, target: Path) -> Path:
@@ -130,6 +136,7 @@ def rehearse(arguments: argparse.Namespace, name: str, directory: Path) -> int:
         inventory = survey.add_former(inventory, survey.read_inventory(sandbox, former[1], "former-inventory", logs))
     plan = twin.plan_twin(inventory, settings)
     needed_mib = limits.check_memory(inventory, *_read_memory())
+    survey.check_syntax(sandbox, copy, logs)
 
     log_progress(f"building a twin of {len(inventory.hosts)} hosts, which need about {needed_mib} MiB")
     lab = twin.build_twin(

@@ -77,6 +77,12 @@ class PlaybookRun:
             changes.setdefault(event["task"], []).append(event["host"])
         return changes
 
+    def find_changing_task(self, at_ns: int) -> str:
+        """Return the last task that has begun before this time and has changed something, or ''."""
+        changes = self.list_changes()
+        tasks = [event["task"] for event in self._list_events("task") if event["at_ns"] <= at_ns]
+        return next((task for task in reversed(tasks) if task in changes), "")
+
     def list_hosts(self) -> list[str]:
         """Return the hosts of the recap."""
         return [event["host"] for event in self._list_events("recap")]

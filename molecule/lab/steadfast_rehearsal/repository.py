@@ -132,8 +132,10 @@ def _is_needed(path: Path) -> bool:
 def copy_revision(root: Path, revision: str, target: Path) -> None:
     """Write the files of a git revision. What git ignores, such as installed roles, stays as it is. Raises LabError."""
     git = ["git", "-c", "safe.directory=*", "-c", "core.fsmonitor=false", "-C", str(root)]
+    if not (root / ".git").exists():
+        raise LabError(f"FROM: {root} is not a git repository. Leave FROM out, or commit the former files there")
     commit = run([*git, "rev-parse", "--verify", "--end-of-options", f"{revision}^{{commit}}"], check=False)
-    if commit.returncode or not (root / ".git").exists():
+    if commit.returncode:
         raise LabError(f"FROM: {root} has no git revision {revision}. Name a branch, a tag or a commit of it")
     copy_repository(root, target)
     for name in filter(

@@ -121,8 +121,8 @@ def _parse_network(data: object) -> NetworkSetting:
     entries = _parse_keys(data, "an entry of networks", [entry.name for entry in fields(NetworkSetting)])
     try:
         subnet = ipaddress.ip_network(str(entries.get("subnet")))
-    except ValueError:
-        raise ValueError("each entry of networks needs a subnet, such as 10.0.0.0/24") from None
+    except ValueError as error:
+        raise ValueError(f"each entry of networks needs a subnet, such as 10.0.0.0/24: {error}") from None
     place = f"networks {subnet}"
     hosts = _require(entries.get("addresses") or {}, dict, f"{place} addresses")
     addresses = {str(host): _parse_address(text, place) for host, text in hosts.items()}

@@ -190,12 +190,32 @@ class Story:
             causes = [step.detail] if step.verdict == "fail" else []
             for name in watchers:
                 self.sandbox.write_file(f"{name}.done", "")
-            causes += [watcher.describe_failure() for watcher in watchers.values() if not watcher.wait()]
+            for name, watcher in watchers.items():
+                if not watcher.wait():
+                    report = self.sandbox.read_file(f"{name}/report.json")
+                    causes.append(_describe_outage(report, run) or watcher.describe_failure())
             if causes:
                 step.fail(" ".join(causes))
         finally:
             for watcher in watchers.values():
                 watcher.stop()
+
+
+def _describe_outage(report: str, change: PlaybookRun) -> str:
+    """Return what a watching client has seen, and after which task. '' if no budget was missed by an outage."""
+    if not report:
+        return ""
+    [run] = json.loads(report)["runs"]
+    failed = [row for row in run["verdicts"] if row["result"] == "fail"]
+    names = {row["probe"] for row in failed}
+    outages = [outage for probe in run["probes"] if probe["name"] in names for outage in probe["outages"]]
+    if not outages:
+        return ""
+    longest = max(outages, key=lambda outage: outage["us"])
+    reasons = "; ".join(f"{row['probe']}: {row['reason']}" for row in failed)
+    outcomes = ", ".join(f"{outcome} ({count}×)" for outcome, count in longest["outcomes"].items())
+    task = change.find_changing_task(run["fault"]["at_ns"] + 1000 * longest["begin_us"])
+    return f"{reasons}. The client got: {outcomes}." + (f" The last change before that was '{task}'." if task else "")
 
 
 def _finish(step: Step, run: PlaybookRun, verb: str = "changed") -> bool:

@@ -99,6 +99,17 @@ def read_inventory(sandbox: Sandbox, copy: Path, name: str, log_directory: Path)
     return _merge_records([json.loads(line) for line in sandbox.read_file(f"{name}.json").splitlines()])
 
 
+def check_syntax(sandbox: Sandbox, copy: Path, log_directory: Path) -> None:
+    """Raise LabError if Ansible cannot load a playbook of the user, or one of its roles."""
+    if playbooks := [str(path) for path in (sandbox.settings.prepare, sandbox.repository.playbook) if path]:
+        run = PlaybookRun(sandbox, copy, "syntax", log_directory, ["--syntax-check", *playbooks])
+        if not run.wait():
+            raise LabError(
+                f"Ansible cannot load the playbook: {run.describe_failure()}\nCorrect that. A rehearsal downloads "
+                f"no role and no collection, so install them first. The whole output is in {run.log}"
+            )
+
+
 def _list_plays(playbook: Path, root: Path, copy: Path, depth: int = 0) -> Iterator[tuple[Path, str]]:
     """Yield each play that has variables of its own, with its file. Ansible reports a playbook that is wrong."""
     document = None
@@ -132,7 +143,8 @@ def _explain_failure(run: PlaybookRun) -> str:
         advice = _VAULT_ADVICE
     elif "inventory source" in output:
         advice = (
-            "A rehearsal has no network. If this is a dynamic inventory, save it, and rehearse that file: "
+            "If the file has a mistake, correct it. If it is a dynamic inventory: a rehearsal has no network, so "
+            "save it, and rehearse that file: "
             "ansible-inventory -i SOURCE --list --yaml --export >inventory.yml"
         )
     else:
@@ -172,7 +184,8 @@ def select_hosts(survey: Survey, names: Collection[str]) -> Survey:
     if not stacks:
         raise LabError(
             "the twin would have no cluster. Put the nodes into a group with the name of their system, such as "
-            "keepalived. If the group has another name, say so in its variables, as in 'keepalived_group: web'"
+            "keepalived. If the group has another name, say so in its variables, as in 'keepalived_group: web'. "
+            "If these variables are beside your playbook, give PLAYBOOK, too"
         )
     for stack in stacks:
         if missing := [node for node in stack.nodes if node in left_out]:

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import os
+import time
 from typing import Any
 
 from ansible.plugins.callback import CallbackBase
@@ -37,7 +38,11 @@ class CallbackModule(CallbackBase):
 
     def v2_playbook_on_task_start(self, task: Any, is_conditional: bool) -> None:
         """Record the progress."""
-        _write_event("task", task=task.get_name().strip())
+        _write_event("task", task=task.get_name().strip(), at_ns=time.time_ns())
+
+    def v2_playbook_on_handler_task_start(self, task: Any) -> None:
+        """Record that as any other task."""
+        self.v2_playbook_on_task_start(task, is_conditional=False)
 
     def v2_runner_on_ok(self, result: Any) -> None:
         """Record a change."""
