@@ -60,7 +60,7 @@ def test_a_change_that_stops_the_service_on_all_nodes(site: Site) -> None:
     assert site.rehearse("--from=HEAD") == 1
     title, cause = site.find_failure()
     assert (title, "budget" in cause) == (CHANGE, True)
-    assert cause.endswith("The last change before that was 'Stop it'.")
+    assert "It began after 'Stop it'." in cause
     [run] = site.read_report()["runs"]
     assert max(probe["measures"]["outage_us"] for probe in run["probes"]) > 5_000_000
 

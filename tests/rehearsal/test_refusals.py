@@ -62,6 +62,12 @@ def test_a_dynamic_inventory_that_needs_the_network(site: Site) -> None:
     check_refusal(site, "has no network", "ansible-inventory")
 
 
+def test_a_mistake_in_the_yaml_of_the_inventory(site: Site) -> None:
+    site.write("inventory.yml", "heartbeat:\n  hosts: {web1: {}\n  vars: {}\n")
+    check_refusal(site, "inventory.yml:3: YAML parsing failed")
+    assert "dynamic" not in site.output
+
+
 def test_a_role_that_is_not_installed(site: Site) -> None:
     site.write_example("readme")
     site.write("site.yml", [{"hosts": "all", "roles": ["vendor.web"]}])

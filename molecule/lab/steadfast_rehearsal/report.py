@@ -51,8 +51,8 @@ def list_differences(plan: TwinPlan, lab: Lab, settings: Settings, replaced: Map
         "your *_sysctl variables. The others are read-only, and so is /sys.",
         f"The networks are {networks}. Nothing is filtered or delayed between them. The machines have: {machines}.",
         "Nothing else can be reached, but for the package sources.",
-        "Ansible logs in directly, with a key of the rehearsal. sudo asks for no password. It is ansible-core "
-        f"{version('ansible-core')}, without your callbacks, fact cache and environment variables.",
+        "Ansible logs in with a key of the rehearsal, and without your jump hosts. sudo asks for no password. It is "
+        f"ansible-core {version('ansible-core')}, without your callbacks, fact cache and environment variables.",
         "The drills switch the power of the containers. They use none of your drill_power_* variables.",
         *(f"{text}: {', '.join(entries)}." for text, entries in lists.items() if entries),
     ]

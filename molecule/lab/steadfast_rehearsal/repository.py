@@ -97,7 +97,7 @@ def find_repository(inventory: Path, playbook: Path | None) -> Repository:
     """Return the git repository of these files, or else the directory that has both. Raises LabError."""
     for name, path in (("INVENTORY", inventory), ("PLAYBOOK", playbook)):
         if path and not path.exists():
-            raise LabError(f"{name}: {path} does not exist. Give the path of a file")
+            raise LabError(f"{name}: {path} does not exist. Correct the path")
     inventory = inventory.resolve()
     playbook = playbook.resolve() if playbook else None
     common = Path(os.path.commonpath([path.parent for path in (inventory, playbook) if path]))

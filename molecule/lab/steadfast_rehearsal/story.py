@@ -214,8 +214,12 @@ def _describe_outage(report: str, change: PlaybookRun) -> str:
     longest = max(outages, key=lambda outage: outage["us"])
     reasons = "; ".join(f"{row['probe']}: {row['reason']}" for row in failed)
     outcomes = ", ".join(f"{outcome} ({count}×)" for outcome, count in longest["outcomes"].items())
-    task = change.find_changing_task(run["fault"]["at_ns"] + 1000 * longest["begin_us"])
-    return f"{reasons}. The client got: {outcomes}." + (f" The last change before that was '{task}'." if task else "")
+    sentences = [f"{reasons}.", f"The client got: {outcomes}."]
+    for verb, offset_us in {"began": longest["begin_us"], "ended": longest["end_us"]}.items():
+        task = change.find_changing_task(run["fault"]["at_ns"] + 1000 * offset_us)
+        if task and (verb == "began" or longest["recovered"]):
+            sentences.append(f"It {verb} after '{task}'.")
+    return " ".join([*sentences, f"To accept that, set drill_budget_ms. (see {change.log.name})"])
 
 
 def _finish(step: Step, run: PlaybookRun, verb: str = "changed") -> bool:

@@ -7,6 +7,7 @@ from __future__ import annotations
 import contextlib
 import ipaddress
 import json
+import re
 import socket
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -139,9 +140,16 @@ def _format_play(entries: Sequence[tuple[yaml.Node, yaml.Node]]) -> str:
 
 def _explain_failure(run: PlaybookRun) -> str:
     output = run.log.read_text(encoding="utf-8", errors="replace")
+    mistake = re.search(r"(YAML parsing failed: .*)\nOrigin: (/.*:\d+):\d+\n", output)
+    # An inventory script that fails is tried as YAML, too.
+    if mistake and "'script' plugin" not in output:
+        return f"{mistake[2]}: {mistake[1]} Correct that. The whole output is in {run.log}"
+    cause = run.describe_failure()
     if "decrypt" in output.lower():
         advice = _VAULT_ADVICE
     elif "inventory source" in output:
+        # One line for each plugin that has tried.
+        cause = "\n".join(re.findall(r"(?m)^\[WARNING\]: (Failed to parse.*)", output)) or cause
         advice = (
             "If the file has a mistake, correct it. If it is a dynamic inventory: a rehearsal has no network, so "
             "save it, and rehearse that file: "
@@ -149,7 +157,7 @@ def _explain_failure(run: PlaybookRun) -> str:
         )
     else:
         advice = "Correct that, and rehearse again"
-    return f"Ansible cannot read the inventory: {run.describe_failure()}\n{advice}. The whole output is in {run.log}"
+    return f"Ansible cannot read the inventory: {cause}\n{advice}. The whole output is in {run.log}"
 
 
 def _merge_records(records: Sequence[Any]) -> Survey:
