@@ -68,6 +68,12 @@ def test_a_mistake_in_the_yaml_of_the_inventory(site: Site) -> None:
     assert "dynamic" not in site.output
 
 
+def test_a_mistake_in_the_yaml_of_variables(site: Site) -> None:
+    site.write_example("readme")
+    site.write("group_vars/all.yml", "a: !unsafe text\nb: {{ a }}\n")
+    check_refusal(site, f"Correct {site.directory}/group_vars/all.yml:2,")
+
+
 def test_a_role_that_is_not_installed(site: Site) -> None:
     site.write_example("readme")
     site.write("site.yml", [{"hosts": "all", "roles": ["vendor.web"]}])

@@ -17,6 +17,7 @@ from steadfast_lab.errors import log_progress
 
 from .playbooks import PlaybookRun
 from .sandbox import EXCHANGE, TOOLS, Sandbox
+from .settings import FILE_NAME
 from .survey import Stack, Survey
 
 #: An empty inventory beside the user's playbook. By it, the playbooks of the collection find the group_vars there.
@@ -219,7 +220,8 @@ def _describe_outage(report: str, change: PlaybookRun) -> str:
         task = change.find_changing_task(run["fault"]["at_ns"] + 1000 * offset_us)
         if task and (verb == "began" or longest["recovered"]):
             sentences.append(f"It {verb} after '{task}'.")
-    return " ".join([*sentences, f"To accept that, set drill_budget_ms. (see {change.log.name})"])
+    sentences.append(f"To accept it, and as much in each drill, set drill_budget_ms under 'variables' in {FILE_NAME}.")
+    return " ".join([*sentences, f"(see {change.log.name})"])
 
 
 def _finish(step: Step, run: PlaybookRun, verb: str = "changed") -> bool:

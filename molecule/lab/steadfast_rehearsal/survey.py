@@ -94,7 +94,7 @@ def read_inventory(sandbox: Sandbox, copy: Path, name: str, log_directory: Path)
     }
     run = PlaybookRun(sandbox, copy, name, log_directory, list(map(str, paths)), environment=environment)
     if not run.wait():
-        raise LabError(_explain_failure(run))
+        raise LabError(_explain_failure(run, repository.root, copy))
     for path in paths:
         (copy / path.relative_to(repository.root)).unlink()
     return _merge_records([json.loads(line) for line in sandbox.read_file(f"{name}.json").splitlines()])
@@ -106,8 +106,8 @@ def check_syntax(sandbox: Sandbox, copy: Path, log_directory: Path) -> None:
         run = PlaybookRun(sandbox, copy, "syntax", log_directory, ["--syntax-check", *playbooks])
         if not run.wait():
             raise LabError(
-                f"Ansible cannot load the playbook: {run.describe_failure()}\nCorrect that. A rehearsal downloads "
-                f"no role and no collection, so install them first. The whole output is in {run.log}"
+                f"Ansible cannot load the playbook: {run.describe_failure()}\nCorrect that. If roles or "
+                f"collections are missing, install them first. The whole output is in {run.log}"
             )
 
 
@@ -138,7 +138,27 @@ def _format_play(entries: Sequence[tuple[yaml.Node, yaml.Node]]) -> str:
     return str(yaml.serialize(yaml.SequenceNode("tag:yaml.org,2002:seq", [play], flow_style=False)))
 
 
-def _explain_failure(run: PlaybookRun) -> str:
+class _AnyTagLoader(yaml.SafeLoader):
+    """Takes tags such as !vault."""
+
+
+_AnyTagLoader.add_multi_constructor("!", lambda *_arguments: None)  # type: ignore[no-untyped-call]
+
+
+def _find_broken_variables(root: Path, copy: Path) -> Iterator[str]:
+    """Yield file and line of each mistake in the YAML of group_vars and host_vars. Ansible names neither."""
+    for path in sorted(copy.glob("**/*_vars/**/*")):
+        if path.suffix in ("", ".yml", ".yaml") and path.is_file() and not path.is_symlink():
+            try:
+                _AnyTagLoader(path.read_text(encoding="utf-8", errors="replace")).get_single_data()
+            except yaml.MarkedYAMLError as error:
+                line = f":{error.problem_mark.line + 1}" if error.problem_mark else ""
+                yield f"{root / path.relative_to(copy)}{line}"
+            except yaml.YAMLError:
+                yield str(root / path.relative_to(copy))
+
+
+def _explain_failure(run: PlaybookRun, root: Path, copy: Path) -> str:
     output = run.log.read_text(encoding="utf-8", errors="replace")
     mistake = re.search(r"(YAML parsing failed: .*)\nOrigin: (/.*:\d+):\d+\n", output)
     # An inventory script that fails is tried as YAML, too.
@@ -149,14 +169,15 @@ def _explain_failure(run: PlaybookRun) -> str:
         advice = _VAULT_ADVICE
     elif "inventory source" in output:
         # One line for each plugin that has tried.
-        cause = "\n".join(re.findall(r"(?m)^\[WARNING\]: (Failed to parse.*)", output)) or cause
+        cause = "\n".join(re.findall(r"(?m)^\[\w+\]: (.*ailed to parse.*)", output)) or cause
         advice = (
             "If the file has a mistake, correct it. If it is a dynamic inventory: a rehearsal has no network, so "
             "save it, and rehearse that file: "
             "ansible-inventory -i SOURCE --list --yaml --export >inventory.yml"
         )
     else:
-        advice = "Correct that, and rehearse again"
+        places = list(_find_broken_variables(root, copy)) if "YAML parsing failed" in output else []
+        advice = f"Correct {', '.join(places) or 'that'}, and rehearse again"
     return f"Ansible cannot read the inventory: {cause}\n{advice}. The whole output is in {run.log}"
 
 
@@ -176,7 +197,9 @@ def _merge_records(records: Sequence[Any]) -> Survey:
         hosts[host.name] = host
     machines = [host for host in hosts.values() if not (host.name in _LOCALHOST and host.connection == "local")]
     if not machines:
-        raise LabError("the inventory has no hosts. Give INVENTORY the file or directory that you give Ansible with -i")
+        raise LabError(
+            "the inventory has no hosts. See what Ansible finds in it: ansible-inventory -i INVENTORY --graph"
+        )
     whole = next(record for record in records if "stacks" in record)
     return Survey(machines, [Stack(**entry) for entry in whole["stacks"]], whole["collection"])
 
