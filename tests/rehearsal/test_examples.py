@@ -123,5 +123,5 @@ def test_the_play_of_a_role_runs_twice(site: Site, system: str) -> None:
             "nginx.yml", [{"hosts": "all", "become": True, "tasks": [{"apt": {"name": "nginx", "policy_rc_d": 101}}]}]
         )
         site.write("rehearsal.yml", (site.directory / "rehearsal.yml").read_text() + "prepare: nginx.yml\n")
-    assert site.rehearse(add_stand_ins(site), "--without-drills") == 0
+    assert site.rehearse(add_stand_ins(site), "--only-runs") == 0
     assert {step["verdict"] for step in site.read_report()["steps"]} == {"pass"}

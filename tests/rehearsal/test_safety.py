@@ -98,7 +98,7 @@ def test_no_task_reaches_production_or_changes_this_machine(
     site.write("rehearsal.yml", {"prepare": "attempts.yml"})
     before = [Path(path).read_text() for path in OF_THE_KERNEL]
     try:
-        code = site.rehearse("--without-drills", HOME=str(home), SSH_AUTH_SOCK=str(sockets[2]))
+        code = site.rehearse("--only-runs", HOME=str(home), SSH_AUTH_SOCK=str(sockets[2]))
         assert (
             subprocess.run(["ssh", "-S", sockets[0], "real", "test", "!", "-e", "/reached"], check=False).returncode
             == 0

@@ -53,7 +53,7 @@ def parse_arguments(words: Sequence[str]) -> argparse.Namespace:
     parser.add_argument("--release", choices=RELEASES, default=RELEASES[0], help="the Debian of the machines")
     parser.add_argument("--image", default="", help="a container image in place of that Debian")
     parser.add_argument("--report-dir", type=parse_path, default=find_checkout_root() / "build" / "rehearsal")
-    parser.add_argument("--without-drills", action="store_true", help="end after verify")
+    parser.add_argument("--only-runs", action="store_true", help="end after the second run")
     parser.add_argument("--keep", action="store_true", help="leave the twin running")
     return parser.parse_args(words)
 
@@ -156,7 +156,7 @@ def rehearse(arguments: argparse.Namespace, name: str, directory: Path) -> int:
     replaced = limits.list_replacements(inventory)
     power = sandbox.write_file("power.json", twin.describe_power(plan, lab))
     story = Story(sandbox, inventory, logs, copy, former, power, [f"--extra-vars={json.dumps(replaced)}"])
-    steps = [Step("Isolation", detail=isolation), *story.play(has_drills=not arguments.without_drills)]
+    steps = [Step("Isolation", detail=isolation), *story.play(only_runs=arguments.only_runs)]
 
     about = {"steadfast.ha": inventory.collection}
     if plan.boards:

@@ -89,6 +89,9 @@ class PlaybookRun:
 
     def describe_failure(self) -> str:
         """Return the task that has failed with its message, or else the end of the output."""
+        output = self.log.read_text(encoding="utf-8", errors="replace").strip()
+        if clusters := describe_failed_clusters(output):
+            return clusters[:_LONGEST_CAUSE]
         failed_hosts = [event["host"] for event in self._list_events("recap") if event["has_failed"]]
         last = {event["host"]: event for event in self._list_events("failed") if event["host"] in failed_hosts}
         causes: dict[tuple[str, str], list[str]] = {}
@@ -101,6 +104,11 @@ class PlaybookRun:
         ]
         if sentences:
             return " ".join(sentences)[:_LONGEST_CAUSE]
-        output = self.log.read_text(encoding="utf-8", errors="replace").strip()
         # An error that ends the whole run stands after the last heading.
         return re.split(r"(?m)^(?:PLAY|TASK) \[.*\n", output)[-1].strip()[:_LONGEST_CAUSE]
+
+
+def describe_failed_clusters(output: str) -> str:
+    """Return the failures that a playbook for several clusters has rescued, and has printed at its end."""
+    sections = re.findall(r"(?ms)^=== Failed: ([^\n]*?)[ =]*\n(.*?)\n\n", output)
+    return " ".join(f"{title}: {' '.join(text.split())}" for title, text in sections)

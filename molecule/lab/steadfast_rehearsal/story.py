@@ -59,7 +59,7 @@ class Story:
     #: options for each run of Ansible
     options: Sequence[str]
 
-    def play(self, *, has_drills: bool) -> list[Step]:
+    def play(self, *, only_runs: bool) -> list[Step]:
         """Return all steps. Those after a failure are not run."""
         plan: list[tuple[str, Callable[[Step], None]]] = []
         if self.sandbox.settings.prepare:
@@ -71,9 +71,11 @@ class Story:
             plan.append(("Change, while a client watches", self._change))
         else:
             plan.append(("First run", partial(self._build, name="first-run", copy=self.copy)))
-        plan += [("Second run", self._repeat), ("Verify", self._verify)]
-        for number, stack in enumerate(self.survey.stacks if has_drills else (), 1):
-            plan.append((f"Drills of {stack.title}", partial(self._drill, name=f"drills-{number}", stack=stack)))
+        plan.append(("Second run", self._repeat))
+        if not only_runs:
+            plan.append(("Verify", self._verify))
+            for number, stack in enumerate(self.survey.stacks, 1):
+                plan.append((f"Drills of {stack.title}", partial(self._drill, name=f"drills-{number}", stack=stack)))
         steps: list[Step] = []
         for number, (title, play_step) in enumerate(plan, 1):
             if any(step.verdict == "fail" for step in steps):
@@ -136,6 +138,8 @@ class Story:
         run = self._start("verify", self.copy, "steadfast.ha.verify", *self._list_inventories(), *self._list_limit())
         if _finish(step, run):
             step.detail = "Each cluster is healthy."
+        elif self.sandbox.repository.playbook:
+            step.detail += " Verify sees the variables of your inventory, and not those of your plays."
 
     def _format_drill_variables(self, name: str, stack: Stack) -> str:
         switch = ["python3", "-I", str(TOOLS / "power"), str(self.power), "{{ node }}"]

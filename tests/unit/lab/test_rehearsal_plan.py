@@ -14,7 +14,7 @@ import yaml
 from steadfast_examples import ROOT
 from steadfast_lab import LabError
 from steadfast_lab.topology import NODE_NAME
-from steadfast_rehearsal import boards, limits, survey, twin
+from steadfast_rehearsal import boards, limits, playbooks, survey, twin
 from steadfast_rehearsal.settings import Settings, parse_settings
 from steadfast_rehearsal.survey import Host, Stack, Survey
 
@@ -219,3 +219,8 @@ def test_the_examples_use_only_addresses_for_documentation() -> None:
     paths = [*ROOT.glob("examples/rehearsals/*.yml"), *ROOT.glob("tests/rehearsal/*.py")]
     addresses = {text for path in paths for text in re.findall(r"\b\d+\.\d+\.\d+\.\d+\b", path.read_text())}
     assert [text for text in addresses if not any(ipaddress.ip_address(text) in entry for entry in ranges)] == []
+
+
+def test_the_cause_of_a_failed_verify_is_found_in_its_output() -> None:
+    output = "ok: [a]\n\n=== Failed: tomcat (a, b) ====\nNo page\n  answers.\n\n=== Result: verify ====\nFAILED\n\n"
+    assert playbooks.describe_failed_clusters(output) == "tomcat (a, b): No page answers."
