@@ -71,5 +71,5 @@ def test_a_harmless_change_passes_with_its_outage(site: Site) -> None:
     site.write("group_vars/all.yml", {"redis_cluster_config": {"databases": 1, "tcp-backlog": 400}})
     assert site.rehearse("--from=HEAD", "--only-runs") == 0
     [run] = site.read_report()["runs"]
-    assert ("lost_writes", 0) in [(row["measure"], row["value"]) for row in run["verdicts"]]
+    assert ("lost_protected_writes", 0) in [(row["measure"], row["value"]) for row in run["verdicts"]]
     assert "restart" in (site.report_directory / "logs/change.log").read_text()
