@@ -7,7 +7,7 @@ from __future__ import annotations
 import json
 import os
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path
@@ -89,12 +89,8 @@ class Story:
             steps.append(step)
         return steps
 
-    def _start(
-        self, name: str, copy: Path, *arguments: str, environment: Mapping[str, str] | None = None
-    ) -> PlaybookRun:
-        return PlaybookRun(
-            self.sandbox, copy, name, self.log_directory, [*self.options, *arguments], environment=environment
-        )
+    def _start(self, name: str, copy: Path, *arguments: str) -> PlaybookRun:
+        return PlaybookRun(self.sandbox, copy, name, self.log_directory, [*self.options, *arguments])
 
     def _list_limit(self) -> list[str]:
         left_out = ",".join(f"!{host}" for host in self.survey.left_out)
@@ -179,9 +175,7 @@ class Story:
                     *self._list_inventories(),
                     self._format_drill_variables(name, stack),
                 ]
-                watcher = self._start(
-                    name, copy, *arguments, environment={"ANSIBLE_ACTION_PLUGINS": str(TOOLS / "action")}
-                )
+                watcher = self._start(name, copy, *arguments)
                 watchers[name] = watcher
                 while not (self.sandbox.exchange / f"{name}.ready").exists():
                     if watcher.process.poll() is not None:

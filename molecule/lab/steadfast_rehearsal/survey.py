@@ -88,7 +88,7 @@ def read_inventory(sandbox: Sandbox, copy: Path, name: str, log_directory: Path)
     for path, plays in paths.items():
         (copy / path.relative_to(repository.root)).write_text("".join(plays), encoding="utf-8")
     environment = {
-        "ANSIBLE_ACTION_PLUGINS": str(TOOLS / "action"),
+        "ANSIBLE_ACTION_PLUGINS": str(TOOLS / "action_plugins"),
         "ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED": "true",
         "REHEARSAL_SURVEY": str(EXCHANGE / f"{name}.json"),
     }
@@ -142,7 +142,7 @@ class _AnyTagLoader(yaml.SafeLoader):
     """Takes tags such as !vault."""
 
 
-_AnyTagLoader.add_multi_constructor("!", lambda *_arguments: None)  # type: ignore[no-untyped-call]
+_AnyTagLoader.add_multi_constructor("!", lambda *_arguments: None)
 
 
 def _find_broken_variables(root: Path, copy: Path) -> Iterator[str]:
