@@ -23,6 +23,7 @@ import yaml
 from steadfast_changes import FirstRun, Snapshot
 from steadfast_examples import ARTEFACT, HERE, Example
 from steadfast_lab.entering import SCRIPTS
+from steadfast_lab.host import list_python_directories
 
 #: The owner of Python's environment can read it whatever the umask was. In place of root, any number will do.
 OPERATOR_UID = Path(sys.prefix).stat().st_uid or 59999
@@ -128,7 +129,7 @@ class UserExample(Example):
     def _list_wrappers(self, by_lab: bool) -> list[str]:
         if by_lab:
             return super()._list_wrappers(by_lab)
-        paths = [self.directory, HERE / "examples", *_list_python_directories()]
+        paths = [self.directory, HERE / "examples", *list_python_directories()]
         if self.system == "elasticsearch":
             archive = json.loads((self.directory / "elasticsearch.json").read_text(encoding="utf-8"))
             paths.append(Path(archive["path"]).parent)
@@ -137,13 +138,3 @@ class UserExample(Example):
             *(sys.executable, str(HERE / "as_operator.py"), str(OPERATOR_UID), *map(str, paths), "--"),
             *("env", "LANG=C.UTF-8", f"ANSIBLE_COLLECTIONS_PATH={self.directory / 'collections'}"),
         ]
-
-
-def _list_python_directories() -> list[Path]:
-    """Return the environment, the installation, and the directory of each link from the one to the other."""
-    directories = [Path(sys.prefix), Path(sys.base_prefix)]
-    program = Path(sys.executable)
-    while program.is_symlink():
-        program = Path(os.path.normpath(program.parent / program.readlink()))
-        directories.append(program.parent)
-    return directories

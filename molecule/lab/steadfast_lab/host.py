@@ -7,6 +7,7 @@ from __future__ import annotations
 import json
 import os
 import shutil
+import sys
 from pathlib import Path
 
 from .errors import LabError, log_progress
@@ -99,3 +100,13 @@ def restore_limits() -> list[str]:
             messages.append(f"{name} was changed outside the lab and stays as it is")
     _get_changes_file().unlink()
     return messages
+
+
+def list_python_directories() -> list[Path]:
+    """Return the environment, the installation, and the directory of each link from the one to the other."""
+    directories = [Path(sys.prefix), Path(sys.base_prefix)]
+    program = Path(sys.executable)
+    while program.is_symlink():
+        program = Path(os.path.normpath(program.parent / program.readlink()))
+        directories.append(program.parent)
+    return directories

@@ -18,6 +18,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from steadfast_lab.errors import LabError
+from steadfast_lab.host import list_python_directories
 from steadfast_lab.identity import find_checkout_root
 from steadfast_lab.run import run
 
@@ -145,11 +146,12 @@ class Sandbox:
     def _list_mounts(self, copy: Path) -> list[str]:
         root = self.repository.root
         of_machine = [path for pattern in _OF_THE_MACHINE for path in Path("/").glob(pattern)]
+        of_python = [path for path in list_python_directories() if not path.is_relative_to("/usr")]
         of_user = [path for paths in self.repository.list_search_paths().values() for path in paths]
         outside = [path for path in (*of_user, find_home() / ".ansible/plugins") if not path.is_relative_to(root)]
         ssh = Path(shutil.which("ssh") or "").resolve()
         read_only = {
-            **{path: path for path in (*of_machine, *_list_python_directories(), COLLECTIONS, *outside)},
+            **{path: path for path in (*of_machine, *of_python, COLLECTIONS, *outside)},
             **{Path("/etc", name): self.directory / name for name in ("passwd", "group", "hosts")},
             **self.settings.files,
             TOOLS: TOOLS_SOURCE,
@@ -172,13 +174,3 @@ class Sandbox:
 def hand_over(directory: Path) -> None:
     """Give a directory with all its content to the account of the sandbox."""
     run(["chown", "--recursive", "--no-dereference", f"{UID}:{UID}", str(directory)], timeout=600)
-
-
-def _list_python_directories() -> list[Path]:
-    """Return the environment, the installation, and the directory of each link from the one to the other."""
-    directories = [Path(sys.prefix), Path(sys.base_prefix)]
-    program = Path(sys.executable)
-    while program.is_symlink():
-        program = Path(os.path.normpath(program.parent / program.readlink()))
-        directories.append(program.parent)
-    return [path for path in directories if not path.is_relative_to("/usr")]

@@ -195,6 +195,9 @@ class Story:
                     causes.append(_describe_outage(report, run) or watcher.describe_failure())
             if causes:
                 step.fail(" ".join(causes))
+            elif not watchers:
+                step.verdict = "untested"
+                step.detail += " No outage was measured: the former revision has no cluster that a client could watch."
         finally:
             for watcher in watchers.values():
                 watcher.stop()
