@@ -37,6 +37,11 @@ security_fixes:
   - checkup - a local user could keep the real Apache from being read, by an application whose name is not UTF-8.
 
 bugfixes:
+  - heartbeat, keepalived, pacemaker - a ``url`` or ``tcp`` health check no longer takes a service whose workers are all busy for dead.
+  - drill - the outage of a service that no probe has asked is "not tested", and ping is shown as the address only. No port of ``ha_client_ports`` is dropped in silence.
+  - drill, verify - MariaDB and MySQL are asked by a login that cannot get the client blocked.
+  - tomcat - before a planned stop, a Tomcat sends the session values again that were changed without ``setAttribute``.
+  - mod_jk - ``mod_jk_max_request_workers`` sets the number of Apache's workers.
   - >-
     pacemaker - on Debian, ``fence_ipmilan`` could not fence, because nothing installed ``ipmitool``. The role now installs the programs that your fence
     agents run, such as ``ipmitool``, ``snmp`` and ``sg3-utils``.
@@ -63,6 +68,17 @@ bugfixes:
   - The refusal of a script that another user can change names that script, and the easy ways first. Give the check another user, or copy the script.
 
 breaking_changes:
+  - >-
+    mod_jk - a request whose Tomcat dies is no longer repeated, so that it cannot end the next one. It gets 502. To repeat a GET as before, set
+    ``recovery_options`` to 19 in ``mod_jk_worker_options``.
+  - >-
+    mod_jk - each request has a new connection to Tomcat, so that the loss of a Tomcat does not cost more after many users. ``mod_jk_sysctl`` has
+    three new kernel settings for the balancers. To keep the pool, add ``-DisableReuse`` to ``mod_jk_options``.
+  - >-
+    tomcat - the AJP connector and ``tomcat_executor`` have up to 1000 threads in place of 200, so that a busy Tomcat still answers the ping.
+    The first run restarts the Tomcats one at a time. In that run, session values that were changed without ``setAttribute`` are still lost.
+  - >-
+    redis_cluster - ``redis_cluster_require_full_coverage`` is now ``false``, so that the loss of one shard does not stop the others. The next run sets it without a restart.
   - >-
     A play that has the role of a system without ``steadfast.ha.node`` now gets the ports, kernel settings, names, clock, watchdog and SELinux settings of
     that system, and those that your ``node_*`` variables ask for. Run it with ``--check --diff`` first. To keep the firewall yours, set

@@ -50,6 +50,7 @@ WORKLOADS: Mapping[str, tuple[str, str, Mapping[str, tuple[str, ...]]]] = {
     ),
     "haproxy": ("docs/examples/haproxy.md", "keepalived", {"keepalived": ("lb1", "lb2"), "web": _WEB}),
     "postgresql": ("docs/examples/postgresql.md", "pacemaker", {"pacemaker": ("db1", "db2")}),
+    "mariadb": ("docs/examples/mariadb.md", "pacemaker", {"pacemaker": ("db1", "db2")}),
     "large_redis": (
         "docs/examples/large-redis.md",
         "redis_cluster",
@@ -243,6 +244,10 @@ class Example:
 
     def _read_lab_inventory(self) -> Any:
         return yaml.safe_load(self._lab_inventory.read_text(encoding="utf-8"))["all"]
+
+    def find_address(self, node: str) -> str:
+        """Return the address at which clients reach a machine."""
+        return str(self._read_lab_inventory()["hosts"][node]["lab_addresses"]["service"])
 
     def replace_addresses(self, text: str) -> str:
         """Return the text of a page with the addresses of the lab."""

@@ -53,6 +53,7 @@ options:
           - V(udp) sends datagrams to an echo service (RFC 862).
           - V(tcp) opens new connections.
           - V(http) opens a new connection for each GET and checks the answer.
+          - V(mysql) logs in to MariaDB or MySQL without an account. A refusal is an answer.
           - V(neighbour) asks the network who holds an address (ARP, neighbour discovery), and sees two at a time.
           - V(command) runs a program, whose exit status is the answer. With O(probes[].read_command) its runs are
             numbered writes, which are read back and accounted for when the run is collected.
@@ -65,7 +66,7 @@ options:
           - V(elasticsearch_health) asks all nodes; red, a shard without a copy that serves, is a wrong answer.
         type: str
         choices: [
-          icmp, udp, tcp, http, neighbour, command, redis, session,
+          icmp, udp, tcp, http, mysql, neighbour, command, redis, session,
           elasticsearch, elasticsearch_master, elasticsearch_health
         ]
         required: true
@@ -85,7 +86,7 @@ options:
       timeout_ms:
         description:
           - An attempt unanswered for so long is lost. Default 250 for V(icmp) and V(udp), 500 for V(tcp), 800 for
-            V(http), 50 for V(neighbour), where it is also how long answers are collected, 1000 for
+            V(http), 50 for V(neighbour), where it is also how long answers are collected, 1000 for V(mysql), and for
             V(redis), where it is also how long a write is repeated, 800 for V(elasticsearch_master),
             2000 for V(elasticsearch_health), 5000 for the others.
         type: float

@@ -18,6 +18,7 @@ def install_keepalived_programs(directory: Path) -> None:
 
 def install_agent_library(ocf_root: Path) -> None:
     _write(describe_zipapp(f"{ocf_root}/lib/steadfast/trust.pyz", "trust.approval"))
+    _write(describe_zipapp(f"{ocf_root}/lib/steadfast/busy.pyz", "programs.busy_service"))
     _write(describe_script("pacemaker", "common.sh", f"{ocf_root}/lib/steadfast/common.sh"))
 
 

@@ -79,4 +79,4 @@ def test_a_session_that_ends_between_two_steps_fails_the_drill(stack: WebStack) 
                 stack.lab.execute(node, "sh", "-c", command, timeout=300)
         output = drill.stdout.read()
     assert drill.returncode, output
-    assert "sessions lost 1" in output
+    assert "sessions lost (ids, not values) 1" in output

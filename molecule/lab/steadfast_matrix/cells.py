@@ -9,6 +9,10 @@ from dataclasses import dataclass, field, replace
 
 SERVING = "serving"
 IDLE = "idle"
+#: A cell that shows a range is played so often.
+RUNS = 3
+#: the faults that are also played under load: the planned stop, and the power loss
+LOADED_FAULTS = ("daemon-stop", "power")
 
 
 @dataclass(frozen=True)
@@ -37,6 +41,8 @@ class System:
     faults: Sequence[Fault]
     #: the unit that must never run on two nodes
     single_unit: str = ""
+    #: the faults that freeze what answers clients. Their cost depends on the moment within the interval of a check.
+    frozen_services: Sequence[str] = ("service-freeze",)
 
 
 @dataclass(frozen=True)
@@ -49,6 +55,9 @@ class Cell:
     node: str
     #: the name of the remedy that the cluster has, or ''
     remedy: str = ""
+    is_loaded: bool = False
+    #: from 1 to RUNS
+    run: int = 1
 
     @property
     def is_hiccup(self) -> bool:
@@ -57,8 +66,14 @@ class Cell:
 
     @property
     def name(self) -> str:
-        """Unique in its system: ``partition/idle``, or ``partition/idle+fencing``."""
-        return f"{self.fault.name}/{self.node}{'+' if self.remedy else ''}{self.remedy}"
+        """Unique in its system: ``partition/idle``, ``partition/idle+fencing``, or ``power/serving+load+2``."""
+        parts = [self.node, self.remedy, "load" if self.is_loaded else "", str(self.run) if self.run > 1 else ""]
+        return f"{self.fault.name}/{'+'.join(filter(None, parts))}"
+
+    def list_runs(self) -> list[Cell]:
+        """Return this cell, and its repetitions if it shows a range."""
+        has_range = self.is_loaded or (self.node == SERVING and self.fault.name in self.system.frozen_services)
+        return [replace(self, run=run) for run in range(1, RUNS + 1)] if has_range else [self]
 
 
 def _list_process_faults(name: str, program: str, unit: str = "") -> list[Fault]:
@@ -86,7 +101,9 @@ _APACHE = [
     replace(fault, drilled_system="keepalived") for fault in _list_process_faults("apache", "Apache", "apache2.service")
 ]
 
+_BUSY = Fault("busy", "All workers are busy", "crowd", {"unit": "nginx", "seconds": 30}, hits_idle_node=False)
 _NGINX_HICCUPS = (
+    _BUSY,
     Fault("slow-answer", "nginx answers after 3 s", "pause", {"unit": "nginx", "seconds": 3}, hits_idle_node=False),
     Fault("service-reload", "nginx is reloaded", "reload", {"unit": "nginx"}, hits_idle_node=False),
 )
@@ -96,6 +113,7 @@ HICCUPS: Mapping[str, Sequence[Fault]] = {
     "heartbeat": (*_NGINX_HICCUPS, _ROUTER),
     "keepalived": (*_NGINX_HICCUPS, _ROUTER),
     "pacemaker": _NGINX_HICCUPS,
+    "tomcat": (replace(_BUSY, options={"unit": "apache2", "seconds": 45}, drilled_system="keepalived"),),
     "elasticsearch": (
         Fault("pause", "Elasticsearch pauses for 20 s", "pause", {"unit": "elasticsearch", "seconds": 20}),
         Fault("short-cut", "No peer is reached for 5 s", "no_peers", {"seconds": 5}),
@@ -135,16 +153,19 @@ SYSTEMS: Mapping[str, System] = {
                 Fault("daemon-restart", "Redis is restarted", "service_restart"),
                 *_MACHINE,
             ],
+            frozen_services=("daemon-freeze",),
         ),
         System(
             "elasticsearch",
             "Elasticsearch",
             [*_list_process_faults("daemon", "Elasticsearch"), *_MACHINE],
+            frozen_services=("daemon-freeze",),
         ),
         System(
             "tomcat",
             "Tomcat behind mod_jk",
             [*_list_process_faults("daemon", "Tomcat"), *_APACHE, *_MACHINE],
+            frozen_services=("daemon-freeze", "apache-freeze"),
         ),
     )
 }
@@ -156,3 +177,8 @@ def list_cells(system: System) -> Iterator[Cell]:
         yield Cell(system, fault, SERVING)
         if fault.hits_idle_node:
             yield Cell(system, fault, IDLE)
+
+
+def list_loaded_cells(system: System) -> list[Cell]:
+    """Return the cells under load, each once."""
+    return [Cell(system, fault, SERVING, is_loaded=True) for fault in system.faults if fault.name in LOADED_FAULTS]

@@ -9,9 +9,14 @@ from steadfast_examples import HERE, Example
 from .cells import Cell
 from .limits import find_limit
 
+#: The lab's own limits are too small for these loads. So are its small disks, which these clusters do without.
+_UNDER_LOAD = {"redis_cluster": {"redis_cluster_maxmemory": "512mb"}}
+
 
 def make_example(cell: Cell) -> Example:
     """Return the example for a cell. Each remedy has a lab of its own."""
+    if cell.is_loaded and cell.system.name in _UNDER_LOAD:
+        return Example(cell.system.name, "mx-load", _UNDER_LOAD[cell.system.name])
     limit = find_limit(cell) if cell.remedy else None
     return Example(cell.system.name, f"mx{'-' if limit else ''}{cell.remedy}", limit.variables if limit else {})
 
@@ -43,6 +48,9 @@ class SharedCluster:
 
 def build_cluster(example: Example) -> None:
     """Build the example on new machines with small disks. Raises RuntimeError."""
+    if example.purpose == "mx-load":
+        example.build()
+        return
     example.boot()
     example.check_playbook(str(HERE / "steadfast_matrix" / "disks.yml"), by_lab=True)
     for node in example.nodes:

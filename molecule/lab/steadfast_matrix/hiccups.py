@@ -10,6 +10,8 @@ from concurrent.futures import ThreadPoolExecutor, wait
 from steadfast_examples import Example, format_elasticsearch_request
 
 from .cells import SERVING, Cell
+from .crowd import occupy_workers
+from .load import find_vip
 from .watch import read_holdings
 
 #: A cluster that reacts wrongly has done so this long after the fault.
@@ -30,9 +32,10 @@ def play_hiccup(example: Example, cell: Cell) -> tuple[str, list[str]]:
         command = _COUNT_MEMBERSHIP_CHANGES
         meaning = "has seen an election or an eviction"
     else:
-        serving = [node for node in holdings if len(holdings[node]) > min(map(len, holdings.values()))]
-        command = "systemctl show --property=InvocationID,MainPID nginx"
-        meaning = "has started or stopped nginx"
+        serving = [node for node in holdings if find_vip(example) in holdings[node]]
+        unit = cell.fault.options.get("unit", "nginx")
+        command = f"systemctl show --property=InvocationID,MainPID {unit}"
+        meaning = f"has started or stopped {unit}"
     if len(serving) != 1:
         raise RuntimeError(f"One node has to serve before the fault, not {serving}")
     target = next(node for node in example.nodes if (node in serving) == (cell.node == SERVING))
@@ -53,6 +56,8 @@ def _break(example: Example, cell: Cell, target: str) -> None:
     seconds = float(str(cell.fault.options.get("seconds", 0)))
     if cell.fault.kind == "reload":
         _run(example, target, f"systemctl reload {unit}")
+    elif cell.fault.kind == "crowd":
+        occupy_workers(example, target, seconds)
     elif cell.fault.kind == "pause":
         _run(example, target, f"systemctl kill -s STOP {unit} && sleep {seconds} && systemctl kill -s CONT {unit}")
     else:

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 
 from .cells import Cell
 from .limits import find_limit
@@ -26,6 +27,8 @@ def list_failures(cell: Cell, record: Record) -> list[str]:
     """Return why a cell does not hold. A cell under a limit may cost an outage or have two holders, but must say so."""
     is_limited = not cell.remedy and find_limit(cell) is not None
     failures = [] if is_limited else list_harm(record)
+    if cell.is_loaded and record["steps"]:
+        failures += _check_load(cell, record)
     if cell.is_hiccup:
         failures += record["moves"]
     elif not record["steps"]:
@@ -41,6 +44,26 @@ def list_failures(cell: Cell, record: Record) -> list[str]:
     if not record["verify_after"]["is_green"]:
         failures.append(f"verify is red after the heal: {record['verify_after']['message']}")
     return failures
+
+
+def compute_outage_ms(cell: Cell, record: Record) -> int:
+    """Return the longest outage that the drill has seen at the fault, or the load at any time."""
+    outage_ms = record["steps"][0]["outage_ms"]
+    if "load" not in record:
+        return outage_ms
+    # While the users of one Tomcat wait, others may get answers.
+    load_ms = record["load"]["slowest_ms" if cell.system.name == "tomcat" else "gap_ms"]
+    return max(outage_ms, load_ms)
+
+
+def _check_load(cell: Cell, record: Record) -> Iterator[str]:
+    outage_ms = compute_outage_ms(cell, record)
+    if outage_ms > max(step["budget_ms"] or 0 for step in record["steps"]):
+        yield f"the load had an outage of {outage_ms / 1000:.1f} s, which is over the budget"
+    # Redis copies a write after it has acknowledged it.
+    may_lose = cell.system.name == "redis_cluster" and cell.fault.kind == "power_off"
+    if record["load"]["lost"] and not may_lose:
+        yield f"the load has lost {record['load']['lost']} acknowledged writes"
 
 
 def list_harm(record: Record) -> list[str]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from .cells import Cell, System, list_cells
+from .cells import Cell, System, list_cells, list_loaded_cells
 
 
 @dataclass(frozen=True)
@@ -73,7 +73,8 @@ def find_limit(cell: Cell) -> Limit | None:
 
 
 def list_all_cells(system: System) -> list[Cell]:
-    """Return the cells with default variables, and then those with each remedy."""
+    """Return the cells with default variables, then those under load, and those with each remedy."""
     cells = list(list_cells(system))
     remedied = [replace(cell, remedy=limit.remedy) for cell in cells if (limit := find_limit(cell))]
-    return cells + sorted(remedied, key=lambda cell: cell.remedy)
+    runs = [run for cell in (*cells, *list_loaded_cells(system)) for run in cell.list_runs()]
+    return runs + sorted(remedied, key=lambda cell: cell.remedy)

@@ -12,8 +12,8 @@ from pathlib import Path
 import jinja2
 from steadfast_examples import EXAMPLES, ROOT
 
-from .cells import HICCUPS, IDLE, SERVING, SYSTEMS, Cell, System
-from .judge import list_failures, list_harm
+from .cells import HICCUPS, IDLE, RUNS, SERVING, SYSTEMS, Cell, System, list_loaded_cells
+from .judge import compute_outage_ms, list_failures, list_harm
 from .limits import LIMITS, find_limit, list_all_cells
 from .records import RECORDS, Record, Step, load_records
 
@@ -39,6 +39,28 @@ def format_result(cell: Cell, record: Record | None) -> str:
     return "; ".join(["**FAILED**", *parts] if list_failures(cell, record) else parts)
 
 
+def format_range(cell: Cell, records: Mapping[str, Record], *, has_budget: bool = True) -> str:
+    """Return the text of a cell that is played several times: its shortest and longest outage, and the budget."""
+    runs = [(run, records[run.name]) for run in cell.list_runs() if run.name in records]
+    if len(runs) < RUNS:
+        return "not run"
+    if any(list_failures(run, record) for run, record in runs):
+        return "**FAILED**"
+    seconds = sorted(compute_outage_ms(run, record) / 1000 for run, record in runs)
+    budget_ms = max(record["steps"][0]["budget_ms"] or 0 for _run, record in runs)
+    ends = " to ".join(dict.fromkeys(f"{value:.1f}" for value in (seconds[0], seconds[-1])))
+    text = f"{ends} s ({budget_ms / 1000:.1f})" if has_budget else f"{ends} s"
+    at_end_ms = max((step["outage_ms"] for _run, record in runs for step in record["steps"][1:]), default=0)
+    return f"{text}; at its end up to {at_end_ms / 1000:.1f} s" if at_end_ms and not cell.is_loaded else text
+
+
+def _describe_load(cell: Cell, records: Mapping[str, Record]) -> tuple[object, ...]:
+    """Return a row of the table under load. The counts are those of all runs together."""
+    loads = [records[run.name]["load"] for run in cell.list_runs() if run.name in records]
+    counts = [sum(load[key] for load in loads) for key in ("answers", "failures", "lost")]
+    return cell.system.title, cell.fault.title, format_range(cell, records), *(f"{count:,}" for count in counts)
+
+
 def render_page() -> str:
     """Return the text of the page."""
     records = {name: load_records(RECORDS, name) for name in SYSTEMS}
@@ -47,6 +69,11 @@ def render_page() -> str:
     return environment.from_string(Path(__file__).with_name("page.md.j2").read_text(encoding="utf-8")).render(
         machines=sorted({record["machine"] for record in everything}),
         dates=sorted({record["date"] for record in everything}),
+        loaded=[
+            _describe_load(cell, records[name])
+            for name, system in SYSTEMS.items()
+            for cell in list_loaded_cells(system)
+        ],
         tables=[_describe_table(system, records[name]) for name, system in SYSTEMS.items()],
     )
 
@@ -56,8 +83,7 @@ def render_readme() -> str:
     rows = ""
     for system in SYSTEMS.values():
         records = load_records(RECORDS, system.name)
-        steps = [step for name in ("daemon-stop/serving", "power/serving") for step in records[name]["steps"][:1]]
-        outages = [_format_outage({**step, "budget_ms": None}) for step in steps]
+        outages = [format_range(cell, records, has_budget=False) for cell in list_loaded_cells(system)]
         rows += f"| {' | '.join([system.title, *outages])} |\n"
     return re.sub(re.escape(_SUMMARY_HEAD) + r"(\|.*\n)*", _SUMMARY_HEAD + rows, README.read_text(encoding="utf-8"))
 
@@ -82,6 +108,8 @@ def _describe_table(system: System, records: Mapping[str, Record]) -> dict[str, 
     def format_cell(name: str, absent: str = "does not run there") -> str:
         if name not in cells:
             return absent
+        if len(cells[name].list_runs()) > 1:
+            return format_range(cells[name], records)
         text = format_result(cells[name], records.get(name))
         limit = find_limit(cells[name])
         if limit is None:

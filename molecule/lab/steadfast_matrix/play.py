@@ -11,6 +11,7 @@ import re
 import shutil
 import signal
 import time
+from contextlib import nullcontext
 from pathlib import Path
 
 from module_utils.drill.engine.client import HEALED_BY_TIMER
@@ -19,6 +20,7 @@ from steadfast_examples import HERE, Example
 
 from .cells import SERVING, Cell
 from .hiccups import play_hiccup
+from .load import choose_client, run_client
 from .records import Record, Step, Verification
 from .watch import watch_holders
 
@@ -41,7 +43,8 @@ def play_cell(example: Example, cell: Cell) -> Record:
     shutil.rmtree(reports, ignore_errors=True)
     reports.mkdir(parents=True)
     with watch_holders(example, cell.system.single_unit) as twice_ms:
-        code, output = example.run_playbook(*_list_arguments(example, cell, reports))
+        with run_client(example, *choose_client(example)) if cell.is_loaded else nullcontext() as load:
+            code, output = example.run_playbook(*_list_arguments(example, cell, reports))
         (reports / "output.txt").write_text(output, encoding="utf-8")
         runs = _read_runs(reports)
         steps = list(map(summarize_run, runs))
@@ -53,7 +56,7 @@ def play_cell(example: Example, cell: Cell) -> Record:
         target, verify_during = _verify_during_fault(example, cell, reports / "again", steps[0])
         verify_after = _wait_until_green(example, cell, _RECOVERY_S)
     error = find_error(output) if code else ""
-    return {
+    record: Record = {
         "date": time.strftime("%Y-%m-%d"),
         "machine": _MACHINE,
         "target": target,
@@ -63,6 +66,7 @@ def play_cell(example: Example, cell: Cell) -> Record:
         "verify_during": verify_during,
         "verify_after": verify_after,
     }
+    return {**record, "load": load} if load else record
 
 
 def _record_hiccup(example: Example, cell: Cell) -> Record:

@@ -11,6 +11,7 @@ from typing import TypedDict
 from steadfast_examples import ROOT
 
 from .cells import Cell
+from .clients.load import Result
 
 RECORDS = ROOT / "tests" / "matrix"
 
@@ -37,12 +38,14 @@ class Verification(TypedDict):
     message: str
 
 
-class _Hiccup(TypedDict, total=False):
+class _Optional(TypedDict, total=False):
+    #: what the client of a cell under load has seen, from before the fault until the cluster had settled
+    load: Result
     #: What a fault has moved, restarted or evicted, although it must not. Such a record has no steps.
     moves: list[str]
 
 
-class Record(_Hiccup):
+class Record(_Optional):
     """What was seen in one cell."""
 
     date: str

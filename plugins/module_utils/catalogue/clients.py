@@ -13,13 +13,12 @@ from dataclasses import dataclass
 from typing import Optional
 from urllib.parse import urlsplit
 
-from ..host.client import SERVER_ERROR, Answer, Endpoint
+from ..host import mysql
+from ..host.client import MYSQL, SERVER_ERROR, Answer, Endpoint
 from ..host.listeners import WEB_PORTS, Listener, Offer, is_listening_at, list_sockets_at_vips, list_web_sockets
 from .finding import Finding, Level, NotChecked, Outcome
 
 VARIABLE = "ha_client_ports"
-#: MySQL and MariaDB block a host after 100 connections without a login (``max_connect_errors``).
-_MYSQL_PORT = 3306
 _WEB_SERVERS = frozenset(("apache2", "httpd", "lighttpd", "caddy", "varnishd"))
 
 #: running node -> what it offers
@@ -50,6 +49,8 @@ def build_endpoint(address: str, port: int, owners: Sequence[str] = ()) -> Endpo
     """Return what to ask at a port. ``owners`` are the programs that have it."""
     scheme = WEB_PORTS.get(port, "" if _WEB_SERVERS.isdisjoint(owners) else "http")
     endpoint = Endpoint(address=address, port=port)
+    if port == mysql.PORT or not (mysql.PROGRAMS.isdisjoint(owners) or port in mysql.OTHER_PORTS):
+        return {**endpoint, "url": MYSQL}
     return {**endpoint, "url": f"{scheme}:///"} if scheme else endpoint
 
 
@@ -67,8 +68,15 @@ def find_page(offer: Offer, endpoint: Endpoint) -> str:
     return ""
 
 
+def is_mysql(offer: Offer, endpoint: Endpoint) -> bool:
+    """Return whether MariaDB or MySQL answers at a port: by its number, its program, or ``ha_client_ports``."""
+    sockets = [*offer["other_listeners"], *(entry for entries in offer["listeners"].values() for entry in entries)]
+    owners = [owner for entry in sockets if entry["port"] == endpoint["port"] for owner in entry["owners"]]
+    return endpoint.get("url", build_endpoint("", endpoint["port"], owners).get("url")) == MYSQL
+
+
 def _add_page(offer: Offer, endpoint: Endpoint) -> Endpoint:
-    page = find_page(offer, endpoint)
+    page = MYSQL if is_mysql(offer, endpoint) else find_page(offer, endpoint)
     return {**endpoint, "url": page} if page else endpoint
 
 
@@ -124,7 +132,7 @@ def _list_services(holder: str, offers: Sequence[Offer], declared: Declared) -> 
                     (address, listener["port"]): build_endpoint(address, listener["port"], listener["owners"])
                     for address in addresses
                     for listener in listeners
-                    if _can_probe(listener) and is_listening_at(listener, address)
+                    if listener["protocol"] == "tcp" and is_listening_at(listener, address)
                 }
                 if endpoints:
                     yield _Service(name, holder, [_add_page(offer, endpoints[key]) for key in sorted(endpoints)])
@@ -133,10 +141,6 @@ def _list_services(holder: str, offers: Sequence[Offer], declared: Declared) -> 
 def _choose_listeners(offer: Offer) -> Mapping[str, Sequence[Listener]]:
     web_sockets = list_web_sockets(offer)
     return {offer["name"]: web_sockets} if web_sockets else offer["listeners"]
-
-
-def _can_probe(listener: Listener) -> bool:
-    return listener["protocol"] == "tcp" and listener["port"] != _MYSQL_PORT
 
 
 def _find_client_error(
@@ -189,11 +193,9 @@ def _check_sockets(holder: str, offer: Offer) -> Iterator[Outcome]:
             )
     elif at_vips := list_sockets_at_vips(offer) or offer["other_listeners"]:
         ports = ", ".join(dict.fromkeys(f"{entry['port']}/{entry['protocol']}" for entry in at_vips))
-        is_mysql = any(entry["port"] == _MYSQL_PORT for entry in at_vips)
-        caution = " MySQL blocks a host after 100 connections without a login, so prefer the port of a health check."
         reason = (
             f"whether the service at {vips} answers clients. Open ports: {ports}. Put a TCP port that shows it into "
-            f"{VARIABLE}.{caution if is_mysql else ''} To do without this check, set it to []"
+            f"{VARIABLE}. To do without this check, set it to []"
         )
         yield NotChecked(reason, hides_service=True)
     elif not sockets:

@@ -104,6 +104,10 @@ class Profile:
     cleanup_command: str = ""
     #: probes that are left out if they are not answered, for example because of a firewall
     optional_probes: Sequence[str] = ()
+    #: those of them without which a service, or a port that the user has named, is not tested
+    service_probes: Sequence[str] = ()
+    #: a service or a named port that none of ``probes`` asks -> why, and what to do
+    unasked: Mapping[str, str] = field(default_factory=dict)
     #: name of a probe -> its limits beside the outage, such as ``lost_writes: 0``
     limits: Mapping[str, Mapping[str, float]] = field(default_factory=dict)
     #: Name of a probe -> a key of ``limits`` -> why the cluster has nothing that this measure could prove.

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Asks TCP services as a client would. Of all protocols, it knows only HTTP."""
+"""Asks TCP services as a client would. Of all protocols, it knows only HTTP, and the login of MySQL."""
 
 from __future__ import annotations
 
@@ -14,12 +14,16 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import TypedDict
 from urllib.parse import urlsplit
 
+from . import mysql
+
 TIMEOUT_S = 3.0
 #: begins the error of an answer with a status of 500 or more
 SERVER_ERROR = "HTTP status"
 #: A page may take longer than a reaction.
 _PAGE_TIMEOUT_FACTOR = 4
 _PARALLEL_CONNECTIONS = 32
+#: the ``url`` of an endpoint of MariaDB or MySQL
+MYSQL = "mysql:///"
 #: Where a check connects if it names no address. A host name would lead to the VIP, and so to another node.
 LOOPBACK = "127.0.0.1"
 
@@ -68,7 +72,7 @@ def check_ports(endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S) -> 
 
 def _ask_endpoint(endpoint: Endpoint, timeout_s: float) -> Answer:
     error = _ask_service(endpoint, timeout_s)
-    if not error and "url" in endpoint:
+    if not error and endpoint.get("url", MYSQL) != MYSQL:
         error = _ask_page(endpoint, timeout_s * _PAGE_TIMEOUT_FACTOR)
     return {**endpoint, "error": error, "is_local": _is_local(endpoint)}
 
@@ -126,6 +130,8 @@ def _ask_service(endpoint: Endpoint, timeout_s: float) -> str:
         return (error.strerror or str(error)).lower()
     with connection:
         try:
+            if endpoint.get("url") == MYSQL:
+                return _log_in(connection)
             connection.shutdown(socket.SHUT_WR)
             connection.recv(4096)
         except socket.timeout:
@@ -133,6 +139,18 @@ def _ask_service(endpoint: Endpoint, timeout_s: float) -> str:
         except OSError as error:
             return "" if error.errno in (errno.ECONNRESET, errno.ENOTCONN) else str(error)
     return ""
+
+
+def _log_in(connection: socket.socket) -> str:
+    """Return why MariaDB or MySQL does not serve, or ''. Raises OSError."""
+    login = mysql.Login()
+    reply = mysql.LOGIN
+    while True:
+        if reply:
+            connection.sendall(reply)
+        if login.error is not None:
+            return login.error
+        reply = login.receive(connection.recv(4096))
 
 
 def _is_local(endpoint: Endpoint) -> bool:

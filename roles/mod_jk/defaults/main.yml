@@ -29,7 +29,12 @@ mod_jk_request_log_format: ""
 mod_jk_options: []
 mod_jk_status_worker: jk-status
 mod_jk_status: {}
+mod_jk_max_request_workers: 0
 mod_jk_maintain_seconds: 10
+mod_jk_sysctl:
+  net.ipv4.tcp_tw_reuse: 1
+  net.ipv4.tcp_keepalive_time: 60
+  net.ipv4.tcp_keepalive_intvl: 10
 mod_jk_packages: []
 mod_jk_source: {}
 mod_jk_manage_selinux: true

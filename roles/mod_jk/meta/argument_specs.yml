@@ -191,7 +191,7 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Words of JkOptions.
+        description: Words of JkOptions. The role sets C(+DisableReuse), unless you write C(-DisableReuse).
       mod_jk_status_worker:
         type: str
         default: jk-status
@@ -218,10 +218,20 @@ argument_specs:
             elements: str
             default: []
             description: Networks that may read and change workers. That also gives them the AJP secret.
+      mod_jk_max_request_workers:
+        type: int
+        default: 0
+        description: How many requests Apache works on at once. Further ones wait. 0 keeps the distribution's limit, 150 on Debian. A change restarts Apache.
+          Above 1000, raise C(maxThreads) in C(tomcat_ajp_options) too.
       mod_jk_maintain_seconds:
         type: int
         default: 10
-        description: Seconds between two rounds in which idle connections are checked and lost workers tried again.
+        description: Seconds between two rounds in which lost workers are tried again.
+      mod_jk_sysctl:
+        type: dict
+        default: {net.ipv4.tcp_tw_reuse: 1, net.ipv4.tcp_keepalive_time: 60, net.ipv4.tcp_keepalive_intvl: 10}
+        description: Kernel settings of the balancers. Without the first, 470 requests a second to one Tomcat use up all ports.
+          Without the others, a worker of Apache waits two hours for a Tomcat that has lost its power.
       mod_jk_packages:
         type: list
         elements: str

@@ -6,8 +6,9 @@
 __mod_jk_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('mod_jk') }}"
 
 __mod_jk_needs: >-
-  {{ __mod_jk_firewall | combine(__mod_jk_selinux if mod_jk_manage_selinux | bool else {}) if inventory_hostname in mod_jk_members else {} }}
-__mod_jk_firewall:
+  {{ __mod_jk_own_needs | combine(__mod_jk_selinux if mod_jk_manage_selinux | bool else {}) if inventory_hostname in mod_jk_members else {} }}
+__mod_jk_own_needs:
+  sysctl: "{{ mod_jk_sysctl }}"
   firewall:
     client_ports: "{{ __mod_jk_site_ports }}"
 __mod_jk_site_ports: >-

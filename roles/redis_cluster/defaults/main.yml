@@ -46,7 +46,7 @@ redis_cluster_save_points: ["3600 1", "300 100", "60 10000"]
 redis_cluster_maxmemory: ""
 redis_cluster_maxmemory_policy: noeviction
 redis_cluster_memory_percent: 60
-redis_cluster_require_full_coverage: true
+redis_cluster_require_full_coverage: false
 redis_cluster_config: {}
 
 # Passwords and users

@@ -237,8 +237,8 @@ argument_specs:
         description: How much of the machine's memory all instances together may have. More is refused. Copies for snapshots need the rest.
       redis_cluster_require_full_coverage:
         type: bool
-        default: true
-        description: Stop answering everywhere while a slot has no master?
+        default: false
+        description: Stop answering everywhere while a slot has no master? Redis itself does, so that the loss of one shard stops all.
       redis_cluster_config:
         type: dict
         default: {}

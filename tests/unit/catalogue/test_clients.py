@@ -69,7 +69,7 @@ def answer_all(offers: dict[str, list[Offer]], **errors: dict[int, str]) -> dict
         (["systemd:nginx.service", "php8.2-fpm"], [VIP], [(VIP, 80), (VIP, 8404)]),
         (["/usr/bin/killall", "-0", "nginx"], [VIP6, "fe80::1"], [(VIP6, 80), (VIP6, 25)]),
         (["tomcat10.service"], [VIP], [(VIP, 8009)]),
-        (["mariadb", "freeradius"], [VIP], []),
+        (["mariadb", "freeradius"], [VIP], [(VIP, 3306)]),
         (["php8.2-fpm", "ocf:heartbeat:apache"], [VIP], [(VIP, 80)]),
         ([], [VIP], []),
     ],
@@ -111,7 +111,7 @@ def test_a_service_that_listens_only_elsewhere_fails_and_one_that_cannot_be_aske
     (error,) = check_clients(make_offers("app"), None, {}).errors
     assert f"not served at {VIP}" in error
     assert "app on 192.0.2.11:8080" in error
-    for services in (["mariadb"], ["freeradius"], ["mariadb", "MailTo"]):
+    for services in (["freeradius"], ["freeradius", "MailTo"]):
         findings = check_clients(make_offers(*services), None, {})
         assert (findings.errors, len(findings.warnings), len(findings.unverified)) == ([], 1, 1)
     assert check_clients(make_offers("app"), [], {}) == check_clients(make_offers(), None, {})

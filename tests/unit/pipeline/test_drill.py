@@ -13,6 +13,7 @@ from module_utils.catalogue.clients import list_endpoints
 from module_utils.drill.profile import Effect, Profile
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.operations.drill import DrillQuery, choose_vip
+from module_utils.pipeline.variables.clients import parse_client_ports
 from module_utils.systems.heartbeat.verbs import drill as heartbeat
 from module_utils.systems.keepalived.verbs import drill as keepalived
 
@@ -65,8 +66,41 @@ def test_a_port_that_clients_of_the_vip_cannot_reach_is_not_asked() -> None:
     assert list_probes(make_offer("web", VIP, 80, bound_to="127.0.0.1")) == {"ping": False}
 
 
-def test_a_service_that_blocks_eager_clients_is_not_asked() -> None:
-    assert list_probes(make_offer("db", VIP, 22, 3306)) == {"ping": False}
+@pytest.mark.parametrize(
+    ("port", "owner", "declared"), [(3306, "", None), (3307, "mariadbd", [3307]), (6033, "proxysql", ["mysql://:6033"])]
+)
+def test_mysql_is_asked_by_a_login_and_sshd_not_at_all(port: int, owner: str, declared: object) -> None:
+    offer = make_offer("db", VIP, port, 22)
+    offer["listeners"]["service"][0]["owners"] = [owner]
+    ports = parse_client_ports(declared)
+    assert list_probes(offer, client_ports=ports) == {"ping": False, f"mysql-{port}": True}
+    assert {"address": VIP, "port": port, "url": "mysql:///"} in list_endpoints("n1", {"n1": [offer]}, ports)
+
+
+@pytest.mark.parametrize("address", ["", f"{VIP}:", "192.0.2.200:"])
+@pytest.mark.parametrize("port", [22, 25, 80, 3306, 9999])
+def test_no_named_port_is_dropped_in_silence(address: str, port: int) -> None:
+    offers = {"n1": [make_offer("web", VIP, 80), make_offer("other", "192.0.2.200")]}
+    declared = parse_client_ports([1, 2, 3, 4, 80, f"{address}{port}"])
+    service = choose_vip(offers, make_query(client_ports=declared))
+    asked = [probe.get("port") for probe in service.probes if probe["name"] in service.service_probes]
+    is_asked = port in asked and address != "192.0.2.200:"
+    assert is_asked != any(name.startswith(f"port {port}") for name in service.unasked)
+
+
+def test_a_service_without_a_probe_is_named() -> None:
+    def list_unasked(*offers: Any, **query: Any) -> list[str]:
+        return list(choose_vip({"n1": offers}, make_query(**query)).unasked)
+
+    web = make_offer("web", VIP, 80)
+    dns = {"dns": [{"protocol": "udp", "address": "*", "port": 53, "owners": []}]}
+    php = {"php": [{"protocol": "tcp", "address": "127.0.0.1", "port": 9000, "owners": []}]}
+    assert list_unasked(web, make_offer("web_6", "2001:db8::1", 80), make_offer("bare", "192.0.2.200")) == []
+    assert list_unasked(make_offer()) == []
+    assert list_unasked(web, client_ports=[]) == ["service"]
+    assert list_unasked({**web, "listeners": {}}) == ["web"]
+    assert list_unasked({**web, "listeners": {**web["listeners"], **dns, **php}}) == ["dns"]
+    assert list_unasked(web, {**make_offer("names", "192.0.2.200"), "listeners": dns}) == ["dns"]
 
 
 def test_a_web_server_that_the_cluster_does_not_know_is_tried_if_all_nodes_have_it() -> None:

@@ -67,7 +67,14 @@ _ROWS = (
     Measure("longest_outage_us", "longest_outage_ms", "longest outage", True),
     Measure("errors", "errors", "attempts lost", False),
     Measure("wrong", "wrong", "wrong answers", False),
-    Measure("lost_sessions", "lost_sessions", "sessions lost", False, is_exact=True, why_untested=_NO_SESSION),
+    Measure(
+        "lost_sessions",
+        "lost_sessions",
+        "sessions lost (ids, not values)",
+        False,
+        is_exact=True,
+        why_untested=_NO_SESSION,
+    ),
     Measure("lost_writes", "lost_writes", "acknowledged writes lost", False, is_exact=True, why_untested=_NO_WRITE),
     Measure(
         "lost_protected_writes",

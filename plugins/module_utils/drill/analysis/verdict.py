@@ -94,6 +94,11 @@ def judge_probe(probe: str, evidence: Evidence, budget: Budget) -> list[Row]:
     return rows
 
 
+def judge_unasked(service: str, cause: str) -> Row:
+    """Return the verdict for a service that no probe has asked."""
+    return _build_untested(service, MEASURES["outage_us"], None, cause)
+
+
 def combine_results(results: Iterable[Result]) -> Result:
     """Return the worst of the results. It is "measured" only if none of them had a budget."""
     distinct = set(results)

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..probe.spec import ProbeOptions, SpecError, parse_run
+from ..probe.spec import ADDRESS_KINDS, ProbeOptions, SpecError, parse_run
 from .state import Machine, Phase
 from .types import CONTROLLER, Assess, DrillError, Reply, Request
 
@@ -68,6 +68,25 @@ def list_candidates(machine: Machine) -> list[str]:
         machine.client = CONTROLLER
         return []
     return [CONTROLLER, *bystanders]
+
+
+def list_unasked(machine: Machine) -> dict[str, str]:
+    """Return each service, or port of ``ha_client_ports``, whose outage no probe measures -> why."""
+    profile = machine.cluster.profile
+    if not profile:
+        return {}
+    if not machine.settings.probes:
+        dropped = [name for name in profile.service_probes if name in machine.dropped_probes]
+        advice = "the client does not reach it. Use another one: -e drill_client=HOST"
+        return {**profile.unasked, **dict.fromkeys(dropped, advice)}
+    required = [probe for probe in profile.probes if probe["name"] not in profile.optional_probes]
+    has_service = profile.unasked or profile.service_probes or required
+    return {"service": "drill_probes ask only the address"} if has_service and asks_only_address(machine) else {}
+
+
+def asks_only_address(machine: Machine) -> bool:
+    """Return whether no probe asks a service."""
+    return all(probe["kind"] in ADDRESS_KINDS for probe in list_probes(machine))
 
 
 def request_client_test(machine: Machine, _host: str) -> Request:

@@ -15,7 +15,7 @@ from ..probe.spec import format_target
 from ..profile import NO_OUTAGE
 from ..report.formatting import format_seconds
 from ..report.text import format_table
-from .client import describe_client, list_probes
+from .client import asks_only_address, describe_client, list_probes, list_unasked
 from .gates import DESTROYS_DATA
 from .names import find_missing_names
 from .series import format_title, suggest_word
@@ -62,7 +62,9 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
             f"On {', '.join(profile.processes)}, the process has no unit. The drill gives it one until the next boot, "
             "with its user, command and environment. After a restart, its standard output is in the journal.",
         ]
-    if not settings.probes and {probe["kind"] for probe in probes} == {"icmp"}:
+    if unasked := list_unasked(machine):
+        lines += ["", *(f"The outage of {name} is not tested: {reason}." for name, reason in unasked.items())]
+    elif not settings.probes and asks_only_address(machine):
         lines += ["", "Only ping is measured. To measure a service, too, name its ports in ha_client_ports."]
     machine.messages.append("\n".join(line.rstrip() for line in lines))
     _check_steps(machine, steps)
@@ -108,6 +110,7 @@ def request_verdict(machine: Machine, _host: str) -> Request:
             "error": machine.error,
             "expects_outage": measurement.planned.loses_vip_holder and not settings.probes,
             "untested": profile.untested if profile and not settings.probes else {},
+            "unasked": list_unasked(machine),
         }
     )
 
@@ -158,7 +161,7 @@ def find_failure(machine: Machine) -> str:
         return cluster + machine.error + (advice if can_resume else _describe_steps_left(machine))
     verdicts = list(machine.verdicts.values())
     counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
-    if machine.settings.probes:
+    if machine.settings.probes and not asks_only_address(machine):
         # Then each limit is one that the user has asked for.
         counts["did not test a measure of their budget"] = verdicts.count("untested")
     failures = [f"{count} of {len(verdicts)} drills {outcome}" for outcome, count in counts.items() if count]

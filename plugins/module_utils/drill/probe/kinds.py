@@ -12,6 +12,7 @@ from .datagram import IcmpProber, UdpProber
 from .documents import DocumentProber, read_documents
 from .fan_out import HealthProber, MasterProber
 from .http import HttpProber
+from .mysql import MysqlProber
 from .neighbour import NeighbourProber
 from .prober import Prober, Reader
 from .redis_keys import RedisProber, read_keys
@@ -24,6 +25,7 @@ PROBERS: Mapping[str, type[Prober]] = {
     "udp": UdpProber,
     "tcp": TcpProber,
     "http": HttpProber,
+    "mysql": MysqlProber,
     "neighbour": NeighbourProber,
     "command": CommandProber,
     "redis": RedisProber,

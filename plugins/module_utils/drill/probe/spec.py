@@ -19,6 +19,8 @@ MIN_INTERVAL_MS = 1
 MAX_INTERVAL_MS = 60_000
 MAX_TIMEOUT_MS = 60_000
 MAX_PROBES = 32
+#: The kernel answers these, also while the service is down.
+ADDRESS_KINDS = ("icmp", "neighbour")
 MAX_SECONDS = 24 * 3600
 
 
@@ -145,6 +147,7 @@ KINDS: Mapping[str, KindRules] = {
     "icmp": KindRules(5, 250, False, {}),
     "udp": KindRules(1, 250, True, {}),
     "tcp": KindRules(10, 500, True, {"expect_banner": str, "accept_refused": bool}),
+    "mysql": KindRules(100, 1000, True, {}),
     "http": KindRules(20, 800, False, HTTP_OPTIONS),
     # Replies are collected until the timeout.
     "neighbour": KindRules(100, 50, False, {"interface": str}),

@@ -58,6 +58,7 @@ class ReportArguments(TypedDict, total=False):
     #: see ``RunInput``
     expects_outage: bool
     untested: Mapping[str, Mapping[str, str]]
+    unasked: Mapping[str, str]
 
 
 class ReportReply(TypedDict):
@@ -91,6 +92,7 @@ def read_run(arguments: ReportArguments) -> Run:
             error=arguments.get("error", ""),
             expects_outage=arguments.get("expects_outage", False),
             untested=arguments.get("untested", {}),
+            unasked=arguments.get("unasked", {}),
         )
     )
 

@@ -16,7 +16,7 @@ from ..analysis.clock import SAME_CLOCK, Offset
 from ..analysis.events import Event
 from ..analysis.measures import HEALTH, Budget, collect_measures, collect_write_measures, get_budget
 from ..analysis.timeline import ProbeAnalysis, analyse_samples, compute_latency_bins, list_state_segments
-from ..analysis.verdict import Evidence, Result, Row, combine_results, judge_probe
+from ..analysis.verdict import Evidence, Result, Row, combine_results, judge_probe, judge_unasked
 from ..analysis.writes import compare_writes
 from ..model import Sample
 from ..probe.samples import Recording
@@ -65,6 +65,7 @@ class RunInput:
     expects_outage: bool = False
     #: see ``Profile``
     untested: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
+    unasked: Mapping[str, str] = field(default_factory=dict)
 
 
 def create_report(title: str, now_ns: int, about: Optional[Mapping[str, str]] = None) -> Report:
@@ -123,6 +124,7 @@ def build_run(drill: RunInput) -> Run:
         )
         rows += judge_probe(spec["name"], evidence, get_budget(drill.budgets, spec["name"], spec["kind"]))
         probes.append(_build_probe_result(spec, shifted, analysis, measures))
+    rows += [judge_unasked(name, reason) for name, reason in drill.unasked.items()]
     if drill.error:
         rows.append(Row("cluster", HEALTH.name, None, None, Result.FAIL, drill.error.rstrip(".")))
     if drill.expects_outage and all(_has_noticed_nothing(probe["measures"]) for probe in probes):

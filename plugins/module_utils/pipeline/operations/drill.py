@@ -9,8 +9,9 @@ from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
 from urllib.parse import urlsplit
 
-from ...catalogue.clients import Declared, build_endpoint, find_page
+from ...catalogue.clients import Declared, build_endpoint, find_page, is_mysql
 from ...drill.probe.spec import ProbeOptions
+from ...host import mysql
 from ...host.client import get_path
 from ...host.listeners import Offer, is_listening_at
 from ..errors import ValidationError
@@ -19,9 +20,11 @@ _StateT = TypeVar("_StateT")
 
 _HTTP_PORTS = (80, 8080, 8000)
 _HTTPS_PORTS = (443, 8443)
-#: sshd and MySQL block a host that connects again and again without a login.
-_UNSAFE_PORTS = (22, 3306)
+#: sshd and fail2ban block a host that connects again and again without a login.
+_SSH_PORT = 22
+#: for each service whose ports the user has not named
 _MOST_PORTS = 3
+_ADVICE = "Name its TCP port in ha_client_ports, or ask it by a command in drill_probes"
 #: A page that is forbidden or missing is an answer of the service, too.
 ANY_ANSWER = list(range(200, 500))
 #: fence_ipmilan switches off and on, waits two seconds after each (``power_wait``), and asks for the state.
@@ -55,6 +58,9 @@ class VipService:
     address: str
     probes: Sequence[ProbeOptions]
     optional_probes: Sequence[str]
+    #: see ``Profile``
+    service_probes: Sequence[str]
+    unasked: Mapping[str, str]
 
     @property
     def summary(self) -> str:
@@ -83,27 +89,82 @@ def choose_vip(offers: Mapping[str, Sequence[Offer]], query: DrillQuery[Any]) ->
     probes: list[ProbeOptions] = [{"name": "ping", "kind": "icmp", "target": address, "interval_ms": 10}]
     declared = {entry["port"]: entry for entry in query.client_ports or () if entry["address"] in ("", address)}
     for port in ports:
-        page = find_page(offer, declared.get(port, build_endpoint(address, port)))
-        probes.append(_build_probe(address, port, page, is_first=port == ports[0]))
+        endpoint = declared.get(port, build_endpoint(address, port))
+        if is_mysql(offer, endpoint):
+            probes.append({"name": f"mysql-{port}", "kind": "mysql", "target": address, "port": port})
+        else:
+            probes.append(_build_probe(address, port, find_page(offer, endpoint), is_first=port == ports[0]))
     required = [] if is_guessed or not ports else [probes[1]["name"]]
-    return VipService(
-        holder, offer, address, probes, [probe["name"] for probe in probes if probe["name"] not in required]
-    )
+    optional = [probe["name"] for probe in probes if probe["name"] not in required]
+    others = [entry for held in offers.values() for entry in held if entry is not offer]
+    unasked = {
+        **_list_unasked_services(offer, others, ports, query),
+        **_list_unasked_ports(offer, others, ports, query),
+    }
+    if query.client_ports is not None or (is_guessed and offer["has_services"]):
+        main_ports = ports[:1] if is_guessed else ports
+    else:
+        opened = [{entry["port"] for entry in sockets}.intersection(ports) for sockets in offer["listeners"].values()]
+        main_ports = [_sort_ports(of_service)[0] for of_service in opened if of_service]
+    service_probes = [probe["name"] for probe in probes if probe.get("port") in main_ports]
+    return VipService(holder, offer, address, probes, optional, service_probes, unasked)
+
+
+def _list_unasked_services(
+    offer: Offer, others: Sequence[Offer], ports: Sequence[int], query: DrillQuery[Any]
+) -> dict[str, str]:
+    """Return the services of the cluster that have none of the ``ports`` at the address of ``offer``."""
+    unasked = {}
+    asked = {name for name, sockets in offer["listeners"].items() if any(entry["port"] in ports for entry in sockets)}
+    # Who names the ports says that clients use no others: the rest may be the backend of a proxy.
+    if not (ports and query.client_ports):
+        for name, sockets in offer["listeners"].items():
+            is_reachable = any(is_listening_at(entry, vip) for entry in sockets for vip in offer["addresses"])
+            if name not in asked and (is_reachable or not ports):
+                unasked[name] = f"no probe has asked it. {_ADVICE}"
+    if offer["has_services"] and not (ports or unasked):
+        unasked[offer["name"]] = f"no probe has asked its service. {_ADVICE}"
+    for other in others:
+        names = other["listeners"] or ([other["name"]] if other["has_services"] and offer["listeners"] else [])
+        for name in names:
+            if other["addresses"] and name not in (*asked, *unasked):
+                unasked[name] = _advise_other_vip(other["addresses"][0])
+    return unasked
+
+
+def _list_unasked_ports(
+    offer: Offer, others: Sequence[Offer], ports: Sequence[int], query: DrillQuery[Any]
+) -> dict[str, str]:
+    """Return the entries of ``ha_client_ports`` for this cluster that have no probe."""
+    vips = {address for entry in (offer, *others) for address in entry["addresses"]}
+    unasked = {}
+    for entry in query.client_ports or ():
+        if entry["port"] == _SSH_PORT and entry["address"] in ("", *vips):
+            unasked["port 22"] = "sshd may block a client that never logs in. Ask it by a command in drill_probes"
+        elif entry["address"] in vips and not (entry["address"] in offer["addresses"] and entry["port"] in ports):
+            unasked[f"port {entry['port']} at {entry['address']}"] = _advise_other_vip(entry["address"])
+    return unasked
+
+
+def _advise_other_vip(address: str) -> str:
+    return f"it is at another address. Drill it with -e drill_vip={address}"
 
 
 def _list_ports(holder: str, offer: Offer, address: str, query: DrillQuery[Any]) -> tuple[list[int], bool]:
     """Return the ports that clients use, web ports first; and whether they are only guessed."""
-    web_ports = (*_HTTP_PORTS, *_HTTPS_PORTS)
     if query.client_ports is not None:
-        ports = {entry["port"] for entry in query.client_ports if entry["address"] in ("", address)}
-    else:
-        listeners = [listener for of_service in offer["listeners"].values() for listener in of_service]
-        ports = {entry["port"] for entry in listeners if entry["protocol"] == "tcp" and is_listening_at(entry, address)}
-    is_guessed = not ports and query.client_ports is None
-    if is_guessed:
-        ports = _guess_web_ports(holder, offer, query)
-    ordered = sorted(ports - set(_UNSAFE_PORTS), key=lambda port: (port not in web_ports, port))
-    return ordered[:_MOST_PORTS], is_guessed
+        return _sort_ports({entry["port"] for entry in query.client_ports if entry["address"] in ("", address)}), False
+    ports = set()
+    for sockets in offer["listeners"].values():
+        of_service = {
+            entry["port"] for entry in sockets if entry["protocol"] == "tcp" and is_listening_at(entry, address)
+        }
+        ports.update(_sort_ports(of_service.difference(mysql.OTHER_PORTS))[:_MOST_PORTS])
+    return _sort_ports(ports or _guess_web_ports(holder, offer, query)), not ports
+
+
+def _sort_ports(ports: set[int]) -> list[int]:
+    return sorted(ports - {_SSH_PORT}, key=lambda port: (port not in (*_HTTP_PORTS, *_HTTPS_PORTS), port))
 
 
 def _guess_web_ports(holder: str, offer: Offer, query: DrillQuery[Any]) -> set[int]:

@@ -8,10 +8,11 @@ import ipaddress
 from urllib.parse import urlsplit
 
 from ...catalogue.clients import VARIABLE, Declared, build_endpoint
-from ...host.client import Endpoint
+from ...host import mysql
+from ...host.client import MYSQL, Endpoint
 from ..errors import ValidationError
 
-_DEFAULT_PORTS = {"http": 80, "https": 443, "tcp": 0}
+_DEFAULT_PORTS = {"http": 80, "https": 443, "tcp": 0, "mysql": mysql.PORT}
 
 
 def parse_client_ports(value: object) -> Declared:
@@ -49,4 +50,6 @@ def _parse_url(entry: object) -> Endpoint:
     except ValueError:
         address = ""
     endpoint = Endpoint(address=address, port=url.port or default_port)
-    return endpoint if url.scheme == "tcp" else {**endpoint, "url": url.geturl()}
+    if url.scheme == "tcp":
+        return endpoint
+    return {**endpoint, "url": MYSQL if url.scheme == "mysql" else url.geturl()}

@@ -8,11 +8,15 @@ import contextlib
 import ipaddress
 import socket
 import threading
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from ...config.checks import LOOPBACK
 
+if TYPE_CHECKING:
+    from ....programs.busy import Snapshot
+
 _FIRST_ERROR_STATUS = 400
+_NO_ANSWER = "no answer"
 #: The rest of a longer page is not read.
 _MOST_BYTES = 1 << 20
 
@@ -22,22 +26,59 @@ class Request(NamedTuple):
 
     target: tuple[str, ...]
     timeout_s: float
+    #: the check whose tries are compared to see whether the service is busy; '' if that is no excuse
+    check: str = ""
 
 
-def send_request(request: Request) -> str:
-    """Return why the request has failed, or ''."""
+class Requests:
+    """Sends requests. It remembers how far the service had got when a check last had no answer."""
+
+    def __init__(self) -> None:
+        self._snapshots: dict[str, Snapshot | None] = {}
+
+    def send(self, request: Request) -> str:
+        """Return why the request has failed, or ''. It has not failed if the service is only busy."""
+        before = self._snapshots.pop(request.check, None)
+        error, was_closed = _try_request(request)
+        if not request.check or not (was_closed or error.startswith(_NO_ANSWER)):
+            return error
+        from ....programs.busy_service import look_at_service  # noqa: PLC0415 - most daemons never need it
+
+        endpoint = _find_endpoint(request.target)
+        is_busy, self._snapshots[request.check] = look_at_service(*endpoint, before, was_closed=was_closed)
+        return "" if is_busy else error
+
+
+def _try_request(request: Request) -> tuple[str, bool]:
+    """Return the error or '', and whether the service has closed the connection without an answer."""
     expired = threading.Event()
     error = ""
+    was_closed = False
     try:
         if len(request.target) == 1:
             error = _get_page(request, expired)
         else:
-            socket.create_connection((request.target[0], int(request.target[1])), request.timeout_s).close()
+            socket.create_connection(_find_endpoint(request.target), request.timeout_s).close()
     except socket.timeout:
         expired.set()
     except Exception as problem:  # no answer of a service may end the thread without a result
         error = getattr(problem, "strerror", "") or f"invalid answer ({type(problem).__name__})"
-    return f"no answer within {request.timeout_s:g} s" if expired.is_set() else error
+        is_tls_end = type(problem).__name__ in ("SSLEOFError", "SSLZeroReturnError")
+        was_closed = is_tls_end or isinstance(problem, (ConnectionResetError, BrokenPipeError))
+    return (f"{_NO_ANSWER} within {request.timeout_s:g} s", False) if expired.is_set() else (error, was_closed)
+
+
+def _find_endpoint(target: tuple[str, ...]) -> tuple[str, int]:
+    from urllib.parse import urlsplit  # noqa: PLC0415 - a daemon without checks does not load it
+
+    if len(target) > 1:
+        return target[0], int(target[1])
+    url = urlsplit(target[0])
+    try:
+        address = str(ipaddress.ip_address(url.hostname or ""))
+    except ValueError:
+        address = LOOPBACK  # a name would lead to the VIP, and so to another node
+    return address, url.port or (443 if url.scheme == "https" else 80)
 
 
 def _get_page(request: Request, expired: threading.Event) -> str:
@@ -46,11 +87,7 @@ def _get_page(request: Request, expired: threading.Event) -> str:
     from urllib.parse import urlsplit  # noqa: PLC0415
 
     url = urlsplit(request.target[0])
-    try:
-        address = str(ipaddress.ip_address(url.hostname or ""))
-    except ValueError:
-        address = LOOPBACK  # a name would lead to the VIP, and so to another node
-    port = url.port or (443 if url.scheme == "https" else 80)
+    address, port = _find_endpoint(request.target)
     with contextlib.ExitStack() as stack:
         stream = stack.enter_context(socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET))
         # The timeout of a socket begins again with each byte.

@@ -24,7 +24,7 @@ from typing import TYPE_CHECKING, Any, Callable, Protocol, TypedDict
 
 from ....programs.accounts import look_up_user
 from ..state import save_memory, save_services
-from .connections import send_request
+from .connections import Requests
 from .root_guard import NOT_RUN, START_LIMIT_S, STARTED, RootGuard
 
 if TYPE_CHECKING:
@@ -154,6 +154,7 @@ class Worker:
         """Create the worker. ``load(*arguments)`` reads a configuration; its result is sent to the daemon."""
         self._channel = channel
         self._load = load
+        self._requests = Requests()
         self._guard = guard
         self._selector = selectors.SelectSelector()
         self._running: dict[int, _Job] = {}
@@ -198,7 +199,7 @@ class Worker:
             elif kind == "save-services":
                 save_services(*arguments)
             elif kind in ("load", "connect"):
-                call = (number, self._load if kind == "load" else send_request, arguments)
+                call = (number, self._load if kind == "load" else self._requests.send, arguments)
                 threading.Thread(target=self._call_in_thread, args=call, name=kind, daemon=True).start()
 
     def _call_in_thread(self, number: int, function: Callable[..., Any], arguments: tuple[Any, ...]) -> None:

@@ -158,7 +158,9 @@ class HealthChecks:
             task = build_command_task(definition.target, definition.user, definition.timeout_ms, systemd=self._systemd)
             self._runner.run(task, lambda outcome: done(_read_outcome(outcome)))
         else:
-            self._runner.connect(Request(definition.target, definition.timeout_ms / 1000), done)
+            # A busy replica must not pass for the primary.
+            name = "" if definition.primary_only else repr(definition)
+            self._runner.connect(Request(definition.target, definition.timeout_ms / 1000, name), done)
         self.publish()
 
     def _on_result(self, check: _Check, number: int, next_ns: int, error: str | Exception) -> None:

@@ -84,6 +84,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         log_reader="any" if is_linux_ha else "key-value",
         probes=service.probes,
         optional_probes=service.optional_probes,
+        service_probes=service.service_probes,
+        unasked=service.unasked,
         bounds={service.holder: bounds},
         vips=[address for group in groups for address in list_addresses(group)],
         managed_units={

@@ -65,6 +65,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         log_reader="any",
         probes=service.probes,
         optional_probes=service.optional_probes,
+        service_probes=service.service_probes,
+        unasked=service.unasked,
         bounds={service.holder: bounds},
         vips=[address for node_state in query.states.values() for address in node_state["vips"]],
         bystanders=[node for node in query.states if node not in instances],

@@ -45,6 +45,7 @@ AGENT_DIR = "/usr/lib/ocf/resource.d"
 LIBRARY_DIR = "/usr/lib/ocf/lib/steadfast"
 COMMON_PATH = f"{LIBRARY_DIR}/common.sh"
 TRUST_PATH = f"{LIBRARY_DIR}/trust.pyz"
+BUSY_PATH = f"{LIBRARY_DIR}/busy.pyz"
 CIB_DIR_PATH = f"{LIBRARY_DIR}/cib-dir"
 LINK_AGENT_PATH = f"{AGENT_DIR}/steadfast/link"
 #: Pacemaker looks for fence agents only in this directory.

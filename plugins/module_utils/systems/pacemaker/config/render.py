@@ -28,6 +28,7 @@ from .daemons import parse_environment
 from .databases import PAF, get_type
 from .layout import (
     AGENT_DIR,
+    BUSY_PATH,
     CHECK_AGENT_PATH,
     CIB_DIR_PATH,
     CLOUD_AGENT_PATH,
@@ -120,6 +121,7 @@ def _list_agent_files(cib_dir: str) -> list[FileEntry]:
         FileEntry(path=[LIBRARY_DIR, f"{AGENT_DIR}/steadfast"], state="directory"),
         FileEntry(path=[CIB_DIR_PATH], content=f"{cib_dir}\n"),
         describe_zipapp(TRUST_PATH, "trust.approval"),
+        describe_zipapp(BUSY_PATH, "programs.busy_service"),
         *(describe_script("pacemaker", name, path) for path, name in _SCRIPTS.items()),
     ]
 

@@ -16,7 +16,7 @@ from ....catalogue.rules.root_commands import check_root_command
 from ....trust.shell_text import split_words
 from ..config.cib.elements import Primitive, get_id, list_primitives
 from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
-from ..config.layout import COMMON_PATH, TRUST_PATH, Layout, list_agent_paths
+from ..config.layout import BUSY_PATH, COMMON_PATH, TRUST_PATH, Layout, list_agent_paths
 
 
 def list_admins(layout: Layout) -> list[int]:
@@ -51,7 +51,7 @@ def check_root_commands(cib: Element, layout: Layout) -> Iterator[Finding]:
     """Yield the same for all resources, their agents, and all alerts."""
     for primitive in list_primitives(cib.findall("configuration/resources/*")):
         yield from check_commands(primitive, layout)
-        libraries = [COMMON_PATH, TRUST_PATH] if primitive.agent in (CHECK_AGENT, CLOUD_AGENT) else []
+        libraries = [COMMON_PATH, TRUST_PATH, BUSY_PATH] if primitive.agent in (CHECK_AGENT, CLOUD_AGENT) else []
         for path in (*list_agent_paths(primitive.agent), *libraries):
             yield from check_root_command(f"the agent {primitive.agent}", [path])
     for alert in cib.findall("configuration/alerts/alert"):

@@ -63,6 +63,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         log_reader="level",
         probes=[_slow_down(probe) if databases else probe for probe in service.probes],
         optional_probes=service.optional_probes,
+        service_probes=service.service_probes,
+        unasked=service.unasked,
         bounds={
             service.holder: {
                 Effect.STOP: move,

@@ -28,6 +28,7 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
         paths.CIB_DIR_PATH,
         paths.COMMON_PATH,
         paths.TRUST_PATH,
+        paths.BUSY_PATH,
         paths.CHECK_AGENT_PATH,
         paths.CLOUD_AGENT_PATH,
         paths.LINK_AGENT_PATH,

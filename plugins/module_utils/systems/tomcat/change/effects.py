@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 
 from ..config.catalina.names import is_found_unit
@@ -49,6 +49,13 @@ def list_restart_effects(
         listeners = [listener for listener, _line in instances[name].server.listeners]
         if any(listener.kind == "http" and not is_loopback(listener.address) for listener in listeners):
             yield "connections to its HTTP port end"
+
+
+def list_stale_values(rollout: Rollout, ids: Collection[str]) -> Iterator[str]:
+    """Yield the effect if one of these instances has sessions, and cannot send their changed values before it stops."""
+    reports = [state["copies"] for name, state in rollout.instances.items() if name in ids]
+    if any(copies and copies.get("lacks_resending") and any(copies["session_counts"].values()) for copies in reports):
+        yield "session values that were changed without setAttribute are lost"
 
 
 def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:

@@ -24,7 +24,7 @@ from ..read.instances import describe_server
 from ..types import ScheduleEntry, TomcatCluster
 from . import gates
 from .check import parse_instances
-from .effects import join_effects, list_reload_effects, list_restart_effects
+from .effects import join_effects, list_reload_effects, list_restart_effects, list_stale_values
 
 _INTERRUPTION = "an interruption; sessions end"
 
@@ -314,7 +314,8 @@ class RollingChange:
         check = self._build_copy_check(ids)
         findings = list(gates.check_copies(self.rollout, check["ignored"])) if check else []
         self.findings += findings
-        return ["sessions without a copy are lost"] if findings else []
+        effects = ["sessions without a copy are lost"] if findings else []
+        return effects + list(list_stale_values(self.rollout, ids) if check else ())
 
     def _build_copy_check(self, ids: Sequence[str]) -> Optional[CopyCheck]:
         """Return how to judge the copies before these instances stop. None if their sessions cannot stay anyway."""

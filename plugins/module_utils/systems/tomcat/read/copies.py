@@ -27,24 +27,10 @@ _SESSIONS = r"([ -~]{1,200}) (\d{1,9})"
 
 def read_copies(unit: InstanceUnit, peers: Sequence[Peer]) -> Copies:
     """Let an instance of the role compare its sessions with those of its members."""
-    key = read_request_key(unit.base, unit.pid)
-    if not key:
+    if not read_request_key(unit.base, unit.pid):
         return Copies(session_counts={}, gaps=[], errors=[], is_partial=True)
-    tomcat = describe_unit(unit)
     try:
-        with acting_as(tomcat.account):
-            server = tomcat.server
-        address = to_local_address(server.address)
-        response = ajp.get(
-            address,
-            server.port,
-            PAGE,
-            server.secret,
-            cookie=f"key={key}",
-            timeout=_TIMEOUT_S,
-            has_body=True,
-            uid=unit.uid,
-        )
+        response = request_page(unit, PAGE)
     except (ajp.AjpError, ParseError) as error:
         return Copies(session_counts={}, gaps=[], errors=[f"{PAGE} does not answer: {error}"], is_partial=False)
     text = response.body[:_MAX_BYTES].decode(errors="replace")
@@ -52,6 +38,23 @@ def read_copies(unit: InstanceUnit, peers: Sequence[Peer]) -> Copies:
         reason = f"{PAGE} answers with {response.status}. No valve may keep 127.0.0.1 from that page"
         return Copies(session_counts={}, gaps=[], errors=[reason], is_partial=False)
     return _parse_copies(text, peers)
+
+
+def request_page(unit: InstanceUnit, path: str) -> ajp.Response:
+    """Ask the role's own application in an instance. Raises AjpError and ParseError."""
+    tomcat = describe_unit(unit)
+    with acting_as(tomcat.account):
+        server = tomcat.server
+    return ajp.get(
+        to_local_address(server.address),
+        server.port,
+        path,
+        server.secret,
+        cookie=f"key={read_request_key(unit.base, unit.pid)}",
+        timeout=_TIMEOUT_S,
+        has_body=True,
+        uid=unit.uid,
+    )
 
 
 def _parse_copies(text: str, peers: Sequence[Peer]) -> Copies:
@@ -69,4 +72,5 @@ def _parse_copies(text: str, peers: Sequence[Peer]) -> Copies:
             for address, port in re.findall(rf"(?m)^silent {_MEMBER}$", text)
         ],
         is_partial="\nunable " in text,
+        lacks_resending="\nresends\n" not in text,
     )

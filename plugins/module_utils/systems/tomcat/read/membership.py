@@ -49,6 +49,11 @@ def read_membership(base: str, pid: int) -> Optional[Membership]:
     )
 
 
+def list_members_as_written(base: str, pid: int) -> list[tuple[str, int]]:
+    """Return address and port of each member, as Java writes them."""
+    return [(address, int(port)) for kind, address, port in _LINE.findall(_read_file(base, pid)) if kind == "member"]
+
+
 def _format_receiver(address: str, port: int) -> str:
     """Return ``ADDRESS:PORT`` with an IPv6 address in its short form. Java writes it in full."""
     try:

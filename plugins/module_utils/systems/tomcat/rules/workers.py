@@ -234,7 +234,7 @@ RULES: Sequence[TomcatRule] = (
         check=_check_probing,
         title="mod_jk does not probe a Tomcat",
         consequence="A dead Tomcat holds requests for minutes",
-        remedy="Set ping_mode=A, and socket_connect_timeout to 1000 to 5000",
+        remedy="Set ping_mode=CP, and socket_connect_timeout to 1000 to 5000",
         source=TIMEOUTS_HOW_TO,
     ),
     Rule(

@@ -10,7 +10,7 @@ import threading
 import time
 
 import pytest
-from module_utils.daemon.host.process.connections import Request, send_request
+from module_utils.daemon.host.process.connections import Request, Requests
 
 
 @pytest.mark.parametrize(
@@ -32,11 +32,13 @@ def test_a_page_is_judged_by_its_status_and_its_time(parts: list[bytes], timeout
 
     with socket.create_server(("127.0.0.1", 0)) as server:
         threading.Thread(target=answer, daemon=True).start()
-        assert send_request(Request((f"http://www.example.com:{server.getsockname()[1]}/up?a=1",), timeout_s)) == error
+        assert (
+            Requests().send(Request((f"http://www.example.com:{server.getsockname()[1]}/up?a=1",), timeout_s)) == error
+        )
 
 
 def test_a_port_passes_while_it_listens() -> None:
     with socket.create_server(("127.0.0.1", 0)) as server:
         request = Request(tuple(map(str, server.getsockname())), 20)
-        assert send_request(request) == ""
-    assert send_request(request) == "Connection refused"
+        assert Requests().send(request) == ""
+    assert Requests().send(request) == "Connection refused"

@@ -4,12 +4,13 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import time
 
 from .....programs.user_commands import run_user_command
 from .peers import NOTICE, NOTICE_SECONDS, find_dead_peers, list_addresses, open_listeners, receive, send_notice
-from .records import load_record, report_result
+from .records import RESULTS_DIR, load_record, report_result
 from .words import decode_word
 
 
@@ -21,6 +22,9 @@ def check_health(options: dict[str, str], words: list[str]) -> int:
     listeners = open_listeners(options)
     started = time.monotonic()
     error = run_user_command(command, options["user"], float(options["timeout"]), environment=os.environ)
+    # A busy replica must not pass for the primary.
+    if is_for_all_nodes and _is_served(options["id"], command, error):
+        error = ""
     if not error:
         report_result(
             options["id"],
@@ -64,6 +68,18 @@ def check_health(options: dict[str, str], words: list[str]) -> int:
     _tell_peers(options, started)
     # Without a record, the start period would never end.
     return int(not (is_excused and load_record(options["id"]).get("daemon") == os.getppid()))
+
+
+def _is_served(name: str, command: list[str], error: str) -> bool:
+    """Return whether the try has passed, or the service is only busy."""
+    path = f"{RESULTS_DIR}/{name}.busy"
+    if not error:
+        with contextlib.suppress(OSError):
+            os.unlink(path)
+        return True
+    from .....programs.busy_service import is_check_excused  # noqa: PLC0415 - a try that passes does not load it
+
+    return is_check_excused(command, error, path)
 
 
 def _tell_peers(options: dict[str, str], started: float) -> None:

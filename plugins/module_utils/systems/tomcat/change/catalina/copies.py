@@ -4,20 +4,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 
 from .....catalogue.acceptance import Acceptance
 from .....catalogue.finding import Finding
 from .....host.process import Run, poll
 from .....pipeline.refusal import RefusalError
+from ...config.catalina.parser import ParseError
 from ...config.catalina.types import CopyCheck
-from ...read.copies import read_copies
+from ...read.ajp import AjpError
+from ...read.copies import read_copies, request_page
 from ...read.journal import read_log_faults
+from ...read.membership import identify_member, list_members_as_written
 from ...read.units import InstanceUnit
 from ...rules.copies import refuse_gaps, refuse_unknown
 
 #: A Tomcat serves only when the transfer of the sessions has ended. It does not ask for them again.
 _TRANSFER_WAIT_S = 5
+#: the answer of a Tomcat that still has the files of 2.0.0
+_NOT_FOUND = 404
 
 
 def wait_for_copies(read_units: Callable[[], Mapping[str, InstanceUnit]], check: CopyCheck, timeout_s: float) -> str:
@@ -29,9 +34,24 @@ def wait_for_copies(read_units: Callable[[], Mapping[str, InstanceUnit]], check:
             copies = read_copies(unit, check["peers"])
             findings += refuse_gaps(f"instance {name}", copies, check["ignored"])
             findings += [refuse_unknown(f"instance {name}", error) for error in copies["errors"]]
+            findings += _request_resending(name, unit, check)
         return findings
 
     return _wait(find_gaps, check, timeout_s)
+
+
+def _request_resending(name: str, unit: InstanceUnit, check: CopyCheck) -> Iterator[Finding]:
+    """Let the members that are to stop send the values that were changed in place. See ``resend.jspf`` of the role."""
+    for address, port in list_members_as_written(unit.base, unit.pid):
+        member = identify_member(address, port, check["peers"])
+        if member in check["ignored"]:
+            continue
+        try:
+            response = request_page(unit, f"/.steadfast/resend/{address}/{port}")
+        except (AjpError, ParseError):
+            continue  # The comparison has failed, too.
+        if response.status != _NOT_FOUND and b"done" not in response.body:
+            yield refuse_unknown(f"instance {name}", f"{member} has not yet sent the values that were changed in place")
 
 
 def check_transfer(run: Run, units: Mapping[str, InstanceUnit], check: CopyCheck) -> str:

@@ -22,7 +22,7 @@ from .....pipeline.types import Unmet
 from .....trust.files import format_refusal
 from ...config import ports
 from ...config.ajp_settings import hash_secret
-from ...config.file_set import File, FileSet, write_path
+from ...config.file_set import File, FileSet, read_path, write_path
 from ...config.mod_jk.parser import parse_live_files, parse_rendered
 from ...config.mod_jk.schema import REVISION_PROPERTY
 from ...config.mod_jk.types import BalancerConfig
@@ -30,6 +30,8 @@ from ...read import drains, status
 from ...types import ApacheAction
 from ..sockets import check_listeners
 from .sandbox import Sandbox, find_log_errors, open_sandbox
+
+_SERVER_LIMIT = re.compile(r"(?im)^\s*ServerLimit\s+(\d+)")
 
 
 class Apache:
@@ -76,15 +78,21 @@ class Apache:
         location = locate_error([rendered["load"], rendered["conf"], rendered["workers"], *rendered["sites"]], message)
         return f"{location}: {message}" if location else message
 
+    def _list_site_files(self) -> list[str]:
+        """Return the files and links that the role has written for sites."""
+        directories = dict.fromkeys(
+            self._layout["sites_dir"].replace("-available", end) for end in ("-available", "-enabled")
+        )
+        return [
+            path for name in directories for path in glob.glob(f"{name}/{self._layout['site_prefix']}steadfast-*.conf")
+        ]
+
     def _collect_files(self) -> dict[str, File]:
         """Return all files but the content of the generated one. Former sites and certificates are removed."""
         layout = self._layout
         rendered = self._rendered
-        enabled_dir = layout["sites_dir"].replace("-available", "-enabled")
-        site_files = f"{layout['site_prefix']}steadfast-*.conf"
-        patterns = [f"{directory}/{site_files}" for directory in (layout["sites_dir"], enabled_dir)]
-        patterns += [f"{layout['data_dir']}/*.{part}.pem" for part in ("certificate", "key")]
-        files = {path: File() for pattern in patterns for path in glob.glob(pattern)}
+        keys = [path for part in ("certificate", "key") for path in glob.glob(f"{layout['data_dir']}/*.{part}.pem")]
+        files = {path: File() for path in (*self._list_site_files(), *keys)}
         files.update({path: File() for path in self._list_disabled_files().values()})
         public = [rendered["uri_map"], rendered["load"], rendered["conf"], *rendered["sites"]]
         written = {file["path"]: File(file["content"]) for file in public}
@@ -182,6 +190,10 @@ class Apache:
             ):
                 return "restart", [f"port {sock['port']} moves to other addresses"]
         if differing := self.files.list_differing_paths():
+            rendered = "".join(site["content"] for site in self._rendered["sites"])
+            present = "".join(read_path(path) or "" for path in self._list_site_files())
+            if set(_SERVER_LIMIT.findall(rendered)) != set(_SERVER_LIMIT.findall(present)):
+                return "restart", ["a reload would not change ServerLimit"]
             # The generated file has the checksum, so it differs whenever another file does.
             paths = [path for path in differing if path != self._layout["generated_file"]] or differing
             return "reload", list(dict.fromkeys(f"{os.path.basename(path)} differs" for path in paths))

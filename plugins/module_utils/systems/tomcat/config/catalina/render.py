@@ -90,12 +90,14 @@ _MEMBERSHIP_CONTEXT = Template("tomcat", "membership-context.xml.j2", NoValues, 
 _MEMBERSHIP_WEB_XML = Template("tomcat", "membership-web.xml.j2", NoValues, comment_style="xml")
 _MEMBERSHIP_JSP = Template("tomcat", "membership.jsp.j2", NoValues, comment_style="xml")
 _COPIES_JSP = Template("tomcat", "copies.jspf.j2", NoValues, comment_style="xml")
+_RESEND_JSP = Template("tomcat", "resend.jspf.j2", NoValues, comment_style="xml")
 #: path below CATALINA_BASE -> its template
 _MEMBERSHIP: dict[str, Template[NoValues]] = {
     MEMBERSHIP_CONTEXT: _MEMBERSHIP_CONTEXT,
     f"{MEMBERSHIP_DIR}/WEB-INF/web.xml": _MEMBERSHIP_WEB_XML,
     f"{MEMBERSHIP_DIR}/WEB-INF/membership.jsp": _MEMBERSHIP_JSP,
     f"{MEMBERSHIP_DIR}/WEB-INF/copies.jspf": _COPIES_JSP,
+    f"{MEMBERSHIP_DIR}/WEB-INF/resend.jspf": _RESEND_JSP,
 }
 TEMPLATES = (
     SERVER_XML,

@@ -280,7 +280,12 @@ class Gap(TypedDict):
     source: str
 
 
-class Copies(TypedDict):
+class _Resending(TypedDict, total=False):
+    #: whether it runs with the files of 2.0.0, and so does not send changed values before it stops
+    lacks_resending: bool
+
+
+class Copies(_Resending):
     """What an instance has found when it compared its sessions with those of its members."""
 
     #: name of an application -> how many of its sessions here have a login or an attribute

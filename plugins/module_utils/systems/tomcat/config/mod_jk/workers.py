@@ -16,8 +16,6 @@ from .types import Backend, BalancerParams, Directives, Workers
 from .workers_parser import get_endpoint
 
 LOOPBACK_NAMES = ("localhost", "127.0.0.1", "::1")
-#: recovery_options: a request that Tomcat has got (1), or has begun to answer (2), is not sent again.
-_NEVER_REPEAT = "3"
 
 
 def find_free_name(preferred_name: str, used_names: Container[str]) -> str:
@@ -110,9 +108,6 @@ def connect_workers(declared: Workers, backends: Sequence[Backend], default_secr
         # Users name a worker here, but mod_jk wants a route.
         if directives.get("redirect") in workers:
             directives["redirect"] = workers[directives["redirect"]].get("route", directives["redirect"])
-        if directives["type"] == "ajp13" and directives.get("reply_timeout", "0") != "0":
-            # mod_jk treats the timeout like a broken connection, and would run a slow GET again at each Tomcat.
-            directives.setdefault("recovery_options", _NEVER_REPEAT)
         if default_secret and directives["type"] != "status" and name not in with_secret:
             directives.setdefault("secret", default_secret)
     return workers

@@ -1,0 +1,64 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""500 MB of keys, and steady writes by redis-py's cluster client. Settings: ``addresses``, ``password``."""
+
+from __future__ import annotations
+
+import itertools
+import os
+import uuid
+from functools import partial
+
+from redis.cluster import ClusterNode, RedisCluster
+from redis.exceptions import RedisClusterException, RedisError
+
+from .load import Load
+
+KEYS = 50_000
+KEY_BYTES = 10_000
+TIMEOUT_S = 0.5
+PAUSE_S = 0.005
+WRITE_BYTES = 1000
+_BATCH = 500
+
+
+def main() -> None:
+    """Run the load. One writer uses all shards in turn, so it waits for the one that is down."""
+    load = Load()
+
+    def connect(timeout_s: float) -> RedisCluster:
+        return RedisCluster(
+            startup_nodes=[ClusterNode(address, 7000) for address in load.settings["addresses"]],
+            password=load.settings["password"],
+            socket_timeout=timeout_s,
+            socket_connect_timeout=timeout_s,
+        )
+
+    _fill(connect(30))
+    client = connect(TIMEOUT_S)
+    prefix = uuid.uuid4().hex
+    acknowledged = []
+
+    def write() -> None:
+        for number in itertools.count():
+            if load.has_ended.wait(PAUSE_S):
+                return
+            request = partial(client.set, f"{prefix}:{number}", bytes(WRITE_BYTES))
+            if load.measure(request, (RedisError, RedisClusterException)):
+                acknowledged.append(f"{prefix}:{number}")
+
+    load.run([write], lambda: len(acknowledged) - connect(30).delete(*acknowledged))
+
+
+def _fill(client: RedisCluster) -> None:
+    if client.exists(f"data:{KEYS - 1}"):
+        return
+    for first in range(0, KEYS, _BATCH):
+        with client.pipeline() as pipeline:
+            for number in range(first, first + _BATCH):
+                pipeline.set(f"data:{number}", os.urandom(KEY_BYTES))
+            pipeline.execute()
+
+
+if __name__ == "__main__":
+    main()
