@@ -211,6 +211,8 @@ class Facts(Generic[FilesT, RuntimeT]):
     missing: Mapping[str, Sequence[str]] = field(default_factory=dict)
     #: the members that are down on purpose
     absent: Sequence[str] = ()
+    #: whether the role has just applied its variables
+    is_end_of_run: bool = False
     #: Only in a check-up: unique in the run, and fit for a directory, such as ``keepalived-web1``.
     name: str = ""
     #: Only in a check-up: the members of all clusters of this system, also those of this one.

@@ -93,6 +93,7 @@ def verify_cluster(system: AnySystem, cluster: AnyCluster, clients: Optional[Cli
         running = {host: state for host, state in cluster.states.items() if state["running"]}
         missing = {host: system.list_missing(cluster.params[host], state) for host, state in running.items()}
     facts = collect_facts(system, cluster.states, absent=list_absent(cluster), clients=clients, missing=missing)
+    facts = replace(facts, is_end_of_run=not is_strict)
     verdict = judge_health(apply_rules(system.rules, facts), cluster.request.acceptance)
     return fit_remedies(system, verdict, cluster.variables)
 

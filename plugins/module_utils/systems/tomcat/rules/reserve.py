@@ -66,6 +66,9 @@ def _list_vips_by_balancer(facts: TomcatFacts) -> dict[str, list[str]]:
 
 
 def _check_vips(facts: TomcatFacts) -> Iterator[Finding]:
+    # A VIP is built after the balancers that its check asks. The next plan warns if it is still missing.
+    if facts.is_end_of_run:
+        return
     vips = _list_vips_by_balancer(facts)
     if len(vips) > 1 and not any(vips.values()):
         yield Finding("", f"no VIP was found on {', '.join(vips)}", critical_hosts=list(vips))
