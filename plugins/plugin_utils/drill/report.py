@@ -46,7 +46,12 @@ def _render_template(name: str, report: Report) -> str:
         keep_trailing_newline=True,
     )
     environment.filters.update(
-        duration=format_duration, moment=formatting.format_time, percent=scale.format_percent, cell=_escape_markdown
+        duration=format_duration,
+        seconds=formatting.format_in_seconds,
+        milliseconds=formatting.format_in_milliseconds,
+        moment=formatting.format_time,
+        percent=scale.format_percent,
+        cell=_escape_markdown,
     )
     return environment.get_template(name).render(
         report=report, formatting=formatting, figure=figure, scale=scale, measures=MEASURES
@@ -54,7 +59,14 @@ def _render_template(name: str, report: Report) -> str:
 
 
 def _escape_markdown(text: object) -> str:
-    return str(text).replace("\\", "\\\\").replace("|", "\\|").replace("<", "&lt;").replace("\n", " ")
+    return (
+        str(text)
+        .replace("\\", "\\\\")
+        .replace("|", "\\|")
+        .replace("<", "&lt;")
+        .replace("](", "]\\(")
+        .replace("\n", " ")
+    )
 
 
 #: the extension of a file -> the function that makes it

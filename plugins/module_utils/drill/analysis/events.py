@@ -3,8 +3,7 @@
 """Turns the logs of the nodes into events on the clock of the controller.
 
 ``FORMATS`` split a log into lines with times. See systemd's "Journal JSON Format" and systemd.journal-fields(7).
-``LINE_PARSERS`` return the event in a line, or None. A system that logs differently needs one function and one row
-there.
+``LINE_PARSERS`` return the event in a line, or None. ``titles.py`` knows how each system logs.
 """
 
 from __future__ import annotations
@@ -12,26 +11,20 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple, Optional
 
+from ...host.secret_lines import mask_after_keywords
 from .clock import Offset
+from .titles import find_title
 
 _PLAIN = re.compile(r"\s*(\d{9,10})(?:\.(\d{1,9}))?\s+(.*)")
 _PAIR = re.compile(r"""(?:^|\s)([A-Za-z_][A-Za-z0-9_.-]*)=("(?:[^"\\]|\\.)*"|\S*)""")
-#: A log line of Elasticsearch, and the shortened name of the logger for failed requests
-_LOG4J = re.compile(r"\[[^\]]+\]\[(?P<level>[A-Z]+) *\]\[(?P<logger>[^\]]*?) *\] (?:\[[^\]]*\] ?)?(?P<message>\S.*)")
-_FAILED_REQUEST_LOGGER = "r.suppressed"
-#: A log line of Pacemaker or of its agents. The daemons begin a line with a space.
-_LEVEL = re.compile(
-    r"\s*(?P<level>emerg|alert|crit|error|warning|notice|info): (?P<message>\S.*)", re.IGNORECASE | re.DOTALL
-)
-#: A log line of Tomcat, and the logger that lists versions at each start
-_JULI = re.compile(r"(?P<level>[A-Z]+) \[(?:[\w.$]*\.)?(?P<logger>[\w$]+)\] (?P<message>\S.*)")
-_VERSION_LOGGER = "VersionLoggerListener"
-#: What Redis puts before a message: process, role, time and level
-_REDIS_PREFIX = re.compile(r"\d+:[MSCX] \d+ \w+ \d+ [\d:.]+ [-.*#] ")
-_CAUSE = re.compile(r"(?:Caused by: )?[\w.$]+\.\w*(?:Exception|Error)\b")
+_MAX_LINE_LENGTH = 2000
+#: the id of a session of Tomcat, and the query of a URL
+_SECRET = re.compile(r"\b[0-9A-F]{32,}\b|(?i:(?<=jsessionid=))[\w.-]+|(?<=[\w/]\?)[^\s\"=]+=[^\s\"]*")
+#: Two equal lines may be a change and its way back, so they keep their places.
+_FEWEST_FOLDED = 3
 
 
 @dataclass(frozen=True)
@@ -41,6 +34,8 @@ class LogLine:
     at_ns: int
     node: str
     text: str
+    #: who has written it, if the log says so
+    program: str = ""
 
 
 @dataclass(frozen=True)
@@ -50,14 +45,18 @@ class Event:
     at_ns: int
     node: str
     kind: str
-    """One word or two, as the source calls it: "takeover", "peer_dead", "fault"."""
+    """The code of the event, such as "peer-dead" or "power_off". Without a code, the program that has logged it."""
     reason: str = ""
+    """What has happened: the title of the event."""
     text: str = ""
-    """The whole line of the log."""
+    """The line of the log, without secrets."""
     uncertainty_ns: int = 0
     source: str = "cluster"
     """"cluster": decided there; "drill": done by the drill itself."""
     facts: Mapping[str, str] = field(default_factory=dict)
+    count: int = 1
+    repeats_ns: int = 0
+    """From the first of ``count`` equal events to the last."""
 
 
 def _decode_message(raw: Any) -> str:
@@ -89,8 +88,15 @@ def parse_journal(text: str, node: str) -> list[LogLine]:
         at_us = _get_time_us(entry)
         message = _decode_message(entry.get("MESSAGE"))
         if at_us is not None and message:
-            lines.append(LogLine(at_us * 1000, node, message))
-    return lines
+            lines.append(LogLine(at_us * 1000, node, message, _get_program(entry)))
+    # Two queries may have found the same entry.
+    return list(dict.fromkeys(lines))
+
+
+def _get_program(entry: Mapping[str, Any]) -> str:
+    # Only the unit tells the instances on one node apart.
+    unit = _decode_message(entry.get("_SYSTEMD_UNIT"))
+    return unit.removesuffix(".service") if "@" in unit else _decode_message(entry.get("SYSLOG_IDENTIFIER"))
 
 
 def parse_plain_log(text: str, node: str) -> list[LogLine]:
@@ -111,9 +117,10 @@ FORMATS: Mapping[str, Callable[[str, str], list[LogLine]]] = {"journal": parse_j
 class ParsedLine(NamedTuple):
     """The event in a log line, without time and node."""
 
-    kind: str
+    code: str
     reason: str
     facts: Mapping[str, str]
+    program: str = ""
 
 
 def parse_key_values(text: str) -> dict[str, str]:
@@ -137,61 +144,21 @@ def parse_key_value_line(text: str) -> Optional[ParsedLine]:
     if not kind:
         return None
     # Prefer the message in "why". The reason code then stays in the facts.
-    message = facts.pop("why", "")
-    return ParsedLine(kind, message or facts.pop("reason", ""), facts)
+    message = facts.pop("why", "") or ": ".join(filter(None, [kind, facts.pop("reason", "")]))
+    return ParsedLine(kind, message, facts)
 
 
 def parse_any_line(text: str) -> Optional[ParsedLine]:
-    """Return an event that is named by the first words of a line. Return None for an indented or empty line."""
-    prefix = _REDIS_PREFIX.match(text)
-    message = text[prefix.end() :] if prefix else ""
-    words = [] if text[:1].isspace() else (message or text).split()
-    return ParsedLine(" ".join(words[:4])[:40], message, {}) if words else None
-
-
-def parse_log4j_line(text: str) -> Optional[ParsedLine]:
-    """Parse ``[time][LEVEL][logger] [node] message``. The first words of the message name the event.
-
-    Return None for stack traces, and for failed requests of clients.
-    """
-    match = _LOG4J.match(text)
-    if not match or match["logger"] == _FAILED_REQUEST_LOGGER:
-        return None
-    return ParsedLine(
-        " ".join(match["message"].split()[:4])[:40],
-        match["message"],
-        {"level": match["level"], "logger": match["logger"]},
-    )
-
-
-def parse_level_line(text: str) -> Optional[ParsedLine]:
-    """Parse ``notice: message``, or a line without a level. The first words of the message name the event."""
-    match = _LEVEL.match(text)
-    if not match:
-        return parse_any_line(text)
-    return ParsedLine(" ".join(match["message"].split()[:4])[:40], "", {"level": match["level"].lower()})
-
-
-def parse_juli_line(text: str) -> Optional[ParsedLine]:
-    """Parse Tomcat's ``LEVEL [logger] message``, or a line of systemd. The first words name the event.
-
-    Return None for stack traces, and for the versions that Tomcat lists when it starts.
-    """
-    match = _JULI.match(text)
-    if not match:
-        return None if _CAUSE.match(text) else parse_any_line(text)
-    if match["logger"] == _VERSION_LOGGER:
-        return None
-    facts = {"level": match["level"], "logger": match["logger"]}
-    return ParsedLine(" ".join(match["message"].split()[:4])[:40], match["message"], facts)
+    """Parse a line of any program. Return None as ``find_title`` does."""
+    if text.startswith("event="):
+        return parse_key_value_line(text)
+    title = find_title(text)
+    return ParsedLine("", title.text, {}, title.program) if title else None
 
 
 LINE_PARSERS: Mapping[str, Callable[[str], Optional[ParsedLine]]] = {
     "key-value": parse_key_value_line,
     "any": parse_any_line,
-    "log4j": parse_log4j_line,
-    "level": parse_level_line,
-    "juli": parse_juli_line,
 }
 
 
@@ -204,18 +171,33 @@ def extract_events(lines: Iterable[LogLine], parser_name: str, offsets: Mapping[
     unknown = Offset(0, 1_000_000_000)
     events = []
     for line in lines:
-        parsed = parse_line(line.text)
+        text = _SECRET.sub("***", mask_after_keywords(line.text[:_MAX_LINE_LENGTH]))
+        parsed = parse_line(text)
         if parsed is not None:
             offset = offsets.get(line.node, unknown)
             events.append(
                 Event(
                     at_ns=offset.to_local(line.at_ns),
                     node=line.node,
-                    kind=parsed.kind,
+                    kind=parsed.code or line.program or parsed.program,
                     reason=parsed.reason,
-                    text=line.text,
+                    text=text,
                     uncertainty_ns=offset.uncertainty_ns,
                     facts=parsed.facts,
                 )
             )
     return sorted(events, key=lambda event: event.at_ns)
+
+
+def fold_repeats(events: Iterable[Event]) -> list[Event]:
+    """Return sorted events. What a program has logged again and again becomes one event, at its first time."""
+    groups: dict[tuple[str, str, str], list[Event]] = {}
+    for event in sorted(events, key=lambda event: event.at_ns):
+        groups.setdefault((event.node, event.kind, event.reason), []).append(event)
+    folded = []
+    for group in groups.values():
+        if len(group) < _FEWEST_FOLDED:
+            folded += group
+        else:
+            folded.append(replace(group[0], count=len(group), repeats_ns=group[-1].at_ns - group[0].at_ns))
+    return sorted(folded, key=lambda event: event.at_ns)

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from typing import Optional
 
 from ..analysis.clock import SAME_CLOCK, Offset
-from ..analysis.events import Event
+from ..analysis.events import Event, fold_repeats
 from ..analysis.measures import HEALTH, Budget, collect_measures, collect_write_measures, get_budget
 from ..analysis.timeline import ProbeAnalysis, analyse_samples, compute_latency_bins, list_state_segments
 from ..analysis.verdict import Evidence, Result, Row, combine_results, judge_probe
@@ -242,7 +242,15 @@ def _list_events(drill: RunInput, span: Span) -> list[EventResult]:
     """Return the events of the drill, and those that the nodes logged while the probes ran. Times count from the
     fault.
     """
-    events: list[EventResult] = [
+    before = []
+    after = []
+    for event in drill.events:
+        at_us = _to_microseconds(event.at_ns - drill.fault.at_ns)
+        if span["begin_us"] <= at_us < 0:
+            before.append(event)
+        elif 0 <= at_us <= span["end_us"] or event.source == "drill":
+            after.append(event)
+    return [
         {
             "at_us": _to_microseconds(event.at_ns - drill.fault.at_ns),
             "node": event.node,
@@ -252,10 +260,11 @@ def _list_events(drill: RunInput, span: Span) -> list[EventResult]:
             "uncertainty_us": _to_microseconds(event.uncertainty_ns),
             "source": event.source,
             "facts": dict(event.facts),
+            "count": event.count,
+            "repeats_us": _to_microseconds(event.repeats_ns),
         }
-        for event in sorted(drill.events, key=lambda event: event.at_ns)
+        for event in (*fold_repeats(before), *fold_repeats(after))
     ]
-    return [row for row in events if span["begin_us"] <= row["at_us"] <= span["end_us"] or row["source"] == "drill"]
 
 
 def _compute_clock_step_us(recording: Recording) -> int:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from ..analysis.measures import format_duration
+from .formatting import format_in_seconds
 from .scale import Window, compute_ticks
 from .types import ProbeResult, Run
 
@@ -75,7 +75,7 @@ def list_outage_labels(probe: ProbeResult, window: Window) -> list[Label]:
     for outage in sorted(probe["outages"], key=lambda outage: -outage["us"])[:3]:
         left = window.locate(outage["begin_us"])
         right = window.locate(outage["end_us"])
-        text = format_duration(outage["us"]) + ("" if outage["recovered"] else " and on")
+        text = format_in_seconds(outage["us"]) + ("" if outage["recovered"] else " and on")
         width = (_LABEL_PX + _CHARACTER_PX * len(text)) / NARROW_PX
         if right - left > width:
             label = Label((left + right) / 2, text, "in")

@@ -8,8 +8,8 @@ import time
 from collections.abc import Mapping
 from typing import Optional
 
-from ..analysis.measures import MEASURES, format_duration
-from .types import ProbeResult, Report, Run
+from ..analysis.measures import MEASURES
+from .types import EventResult, ProbeResult, Report, Run
 
 VERDICT_LABELS: Mapping[str, str] = {
     "pass": "within budget",
@@ -30,9 +30,21 @@ def format_time(at_ns: int) -> str:
     return time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime(at_ns // 10**9))
 
 
+def format_in_seconds(value_us: int) -> str:
+    """Return an outage or a time since the fault. A column has one unit, so this is seconds at any size."""
+    return f"{value_us / 10**6:.3f} s".replace("-", "\N{MINUS SIGN}")
+
+
+def format_in_milliseconds(value_us: int) -> str:
+    """Return a latency or an interval, in milliseconds at any size."""
+    return f"{value_us / 1000:.1f} ms"
+
+
 def format_measure(measure: str, value: Optional[int]) -> str:
     """Return a measure's value, or a dash where there is none."""
-    return "–" if value is None else MEASURES[measure].format_value(value)
+    if value is None:
+        return "–"
+    return format_in_seconds(value) if MEASURES[measure].is_duration else MEASURES[measure].format_value(value)
 
 
 def format_probe_target(probe: ProbeResult) -> str:
@@ -48,9 +60,10 @@ def describe_outages(probe: ProbeResult) -> str:
         return "not one attempt was made"
     if not outages:
         return f"no attempt lost of {probe['sent']}"
-    parts = [format_duration(probe["measures"]["outage_us"])]
+    parts = [format_in_seconds(probe["measures"]["outage_us"])]
     if len(outages) > 1:
-        parts.append(f"in {len(outages)} pieces, the longest {format_duration(probe['measures']['longest_outage_us'])}")
+        longest = format_in_seconds(probe["measures"]["longest_outage_us"])
+        parts.append(f"in {len(outages)} pieces, the longest {longest}")
     parts.append(f"{probe['measures']['errors']} of {probe['sent']} attempts lost")
     return ", ".join(parts)
 
@@ -72,7 +85,7 @@ def explain_outage(run: Run) -> str:
         return "no outage"
     is_breached = any(row["measure"] == "outage_us" and row["result"] == "fail" for row in run["verdicts"])
     if is_breached and run.get("cause"):
-        advice = "See the events in the report. On slow or busy machines, set drill_budget_factor"
+        advice = "The events in the report show what took the time"
         return f"{format_seconds(outage_us / 1000)}, more than expected ({run['cause']}). {advice}"
     return ": ".join(filter(None, [format_seconds(outage_us / 1000), run.get("cause")]))
 
@@ -107,7 +120,20 @@ def _summarize_runs(report: Report) -> str:
     return f"{count}, measured without budgets"
 
 
-def shorten_line(text: str, limit: int) -> str:
-    """Return the text as one line of at most ``limit`` characters. An ellipsis marks a cut."""
-    flat = " ".join(text.split())
-    return flat if len(flat) <= limit else flat[: limit - 1] + "…"
+def sort_runs(report: Report) -> list[Run]:
+    """Return the failed runs, then those that could not be judged, then the others. Each in the order of play."""
+    return sorted(report["runs"], key=lambda run: (run["verdict"] != "fail", run["verdict"] != "inconclusive"))
+
+
+def format_event_title(event: EventResult) -> str:
+    """Return what has happened."""
+    if event["source"] == "drill":
+        return f"The drill {event['text']}" if event["text"] else f"The fault {event['kind']} begins"
+    return event["reason"] or event["text"]
+
+
+def describe_repeats(event: EventResult) -> str:
+    """Return how often and until when an event came, or '' for a single one."""
+    if event.get("count", 1) == 1:
+        return ""
+    return f"{event['count']} times, until {format_in_seconds(event['at_us'] + event['repeats_us'])}"

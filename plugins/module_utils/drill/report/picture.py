@@ -7,7 +7,7 @@ from __future__ import annotations
 from html import escape
 
 from ..analysis.measures import format_duration
-from .formatting import VERDICT_LABELS, describe_outages
+from .formatting import VERDICT_LABELS, describe_outages, format_event_title, format_in_seconds
 from .scale import Window, compute_focus_window, compute_ticks
 from .types import ProbeResult, Run
 
@@ -17,6 +17,7 @@ RIGHT = 24
 ROW_HEIGHT = 44
 GAP = 10
 TOP = 92
+_CHARACTER_WIDTH = 7
 
 _STYLE = """
 text{font:13px system-ui,-apple-system,"Segoe UI",Roboto,"DejaVu Sans",sans-serif;fill:#1c1d1f}
@@ -55,7 +56,7 @@ def _draw_probe(probe: ProbeResult, window: Window, top: int) -> str:
         at, anchor = ((left + right) / 2, "middle") if inside else (right + 7, "start")
         parts.append(
             f'<text class="{"in" if inside else "out"}" x="{at:.1f}" y="{middle + 5:.0f}" '
-            f'text-anchor="{anchor}">{format_duration(outage["us"])}</text>'
+            f'text-anchor="{anchor}">{format_in_seconds(outage["us"])}</text>'
         )
     return "".join(parts)
 
@@ -80,16 +81,18 @@ def render_picture(run: Run) -> str:
         _draw_probe(probe, window, TOP + index * (ROW_HEIGHT + GAP)) for index, probe in enumerate(run["probes"])
     )
     lines = []
-    last_label = -1e9
+    free_from: float = RIGHT
     for event in run["events"]:
         if event["source"] != "drill" and window.contains(event["at_us"]):
             x = _to_x(window, event["at_us"])
             lines.append(f'<line class="hair" x1="{x:.1f}" x2="{x:.1f}" y1="{TOP - 12}" y2="{bottom}"/>')
             # Labels that would run into each other are left out: the report lists all events.
-            if x - last_label > 190 and x < WIDTH - 130:
-                label = escape(f"{event['kind'].replace('_', ' ')} +{format_duration(event['at_us'])}")
-                lines.append(f'<text class="soft" x="{x:.1f}" y="{TOP - 18}" text-anchor="middle">{label}</text>')
-                last_label = x
+            label = f"{format_in_seconds(event['at_us'])}, {event['node']}: {format_event_title(event)}"
+            width = _CHARACTER_WIDTH * len(label)
+            left = min(x, WIDTH - RIGHT - width)
+            if left >= free_from:
+                lines.append(f'<text class="soft" x="{left:.1f}" y="{TOP - 18}">{escape(label)}</text>')
+                free_from = left + width + GAP
     zero = _to_x(window, 0)
     lines.append(f'<line class="line" x1="{zero:.1f}" x2="{zero:.1f}" y1="{TOP - 12}" y2="{bottom}"/>')
     title = escape(f"{run['title']}: " + "; ".join(f"{p['name']} {describe_outages(p)}" for p in run["probes"]))

@@ -1,13 +1,20 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The report as a plain table for a terminal: fault, probe, outage, budget, verdict."""
+"""The report as a plain table for a terminal: fault, probe, value, budget, verdict."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from ...catalogue.wrapping import wrap_rows, wrap_text
-from .formatting import explain_outage, find_longest_outage_us, format_headline, format_measure, format_verdict
+from .formatting import (
+    explain_outage,
+    find_longest_outage_us,
+    format_headline,
+    format_measure,
+    format_verdict,
+    sort_runs,
+)
 from .types import Report, Run
 
 _ALWAYS_SHOWN = ("outage_us", "lost_sessions")
@@ -29,10 +36,11 @@ def format_table(head: Sequence[str], rows: Sequence[Sequence[str]], right: Sequ
 
 def render_text(report: Report) -> str:
     """Return the report as text for a terminal, with a final newline."""
+    headline = wrap_text(format_headline(report))
     if "steps" not in report:
-        return "\n".join([report["title"], "", *_list_fault_lines(report), "", format_headline(report), ""])
+        return "\n".join([report["title"], "", *_list_fault_lines(report), "", headline, ""])
     steps = [[step["title"], format_verdict(step["verdict"]), step["detail"]] for step in report["steps"]]
-    parts = [format_headline(report), "", format_table(["STEP", "VERDICT", "DETAIL"], steps), ""]
+    parts = [headline, "", format_table(["STEP", "VERDICT", "DETAIL"], steps), ""]
     parts += [*_list_fault_lines(report), ""] if report["runs"] else []
     differences = [wrap_text(f"  - {text}") for text in report["differences"]]
     return "\n".join([*parts, "How the twin differs from production:", *differences, ""])
@@ -40,7 +48,7 @@ def render_text(report: Report) -> str:
 
 def _list_fault_lines(report: Report) -> list[str]:
     rows = []
-    for run in report["runs"]:
+    for run in sort_runs(report):
         fault = run["title"]
         for row in run["verdicts"]:
             # After a failure, operators also want to know that no write is lost.
@@ -57,14 +65,14 @@ def _list_fault_lines(report: Report) -> list[str]:
                 ]
             )
             fault = ""
-    parts = [format_table(["FAULT", "PROBE", "OUTAGE", "BUDGET", "VERDICT"], rows, right=(2, 3))]
+    parts = [format_table(["FAULT", "PROBE", "VALUE", "BUDGET", "VERDICT"], rows, right=(2, 3))]
     reasons = []
-    for run in report["runs"]:
+    for run in sort_runs(report):
         lines = [explain_outage(run)] if run.get("cause") and find_longest_outage_us(run) else []
         reasons += [f"  {run['title']}: {line}" for line in [*lines, *_list_breaches(run)]]
     reasons += dict.fromkeys(f"  {line}" for run in report["runs"] for line in _list_untested(run))
     if reasons:
-        parts += ["", "Why:", *reasons]
+        parts += ["", "Why:", *map(wrap_text, reasons)]
     return parts
 
 

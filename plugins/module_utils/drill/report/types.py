@@ -71,7 +71,12 @@ class ProbeResult(TypedDict):
     latency_bins: LatencyBins
 
 
-class EventResult(TypedDict):
+class _NewerEventKeys(TypedDict, total=False):
+    count: int
+    repeats_us: int
+
+
+class EventResult(_NewerEventKeys):
     """See ``analysis.events.Event``."""
 
     at_us: int

@@ -15,7 +15,14 @@ from module_utils.drill.analysis.clock import (
     estimate_offset,
     is_same_kernel,
 )
-from module_utils.drill.analysis.events import LogLine, extract_events, parse_journal, parse_key_values, parse_plain_log
+from module_utils.drill.analysis.events import (
+    LINE_PARSERS,
+    LogLine,
+    extract_events,
+    parse_journal,
+    parse_key_values,
+    parse_plain_log,
+)
 
 
 @given(
@@ -109,9 +116,9 @@ def test_events_come_in_order_on_our_clock_with_their_uncertainty() -> None:
     ]
     events = extract_events(lines, "key-value", {"n1": SAME_CLOCK, "n2": Offset(6_000, 300)})
     assert [(e.at_ns, e.node, e.kind, e.reason) for e in events] == [
-        (3_000, "n2", "released", ""),
-        (4_500, "n3", "late", ""),
-        (5_000, "n1", "takeover", "peer-dead"),
+        (3_000, "n2", "released", "released"),
+        (4_500, "n3", "late", "late"),
+        (5_000, "n1", "takeover", "takeover: peer-dead"),
     ]
     assert [e.uncertainty_ns for e in events] == [300, 1_000_000_000, 0]
     assert dict(events[2].facts) == {"add_us": "71"}
@@ -119,63 +126,32 @@ def test_events_come_in_order_on_our_clock_with_their_uncertainty() -> None:
         extract_events(lines, "tea-leaves", {})
 
 
-def test_any_line_can_be_an_event() -> None:
-    (event,) = extract_events([LogLine(1, "n", "Started Session 5 of user root.")], "any", {})
-    assert event.kind == "Started Session 5 of"
-
-
-def test_the_frames_of_a_stack_trace_are_not_events_of_their_own() -> None:
-    lines = [LogLine(1, "n", "SEVERE: it broke"), LogLine(2, "n", "\tat org.example.Place"), LogLine(3, "n", "")]
-    assert [event.kind for event in extract_events(lines, "any", {})] == ["SEVERE: it broke"]
-
-
-LOG4J = """\
-[2026-11-26T07:22:17,489][INFO ][o.e.c.s.MasterService    ] [node3] elected-as-master ([2] nodes joined)[{node2}]
-[2026-11-26T07:22:36,853][WARN ][r.suppressed             ] [node1] path: /_cluster/state, params: {}
-org.elasticsearch.discovery.MasterNotDiscoveredException: null
-\tat org.elasticsearch.action.support.master.TransportMasterNodeAction
-Caused by: org.elasticsearch.transport.NodeNotConnectedException: [node2]
-"""
-
-
-def test_log4j_messages_are_events_except_for_traces_and_failed_requests() -> None:
-    (event,) = extract_events([LogLine(1, "n", line) for line in LOG4J.splitlines()], "log4j", {})
-    assert event.kind == "elected-as-master ([2] nodes joined)[{no"
-    assert event.facts == {"level": "INFO", "logger": "o.e.c.s.MasterService"}
-
-
-def test_a_message_with_a_level_is_an_event_even_if_indented() -> None:
-    lines = [
-        " notice: Requesting peer fencing (off) targeting node3",
-        "INFO: Adding inet address 192.0.2.1/24",
-        "  at x",
-    ]
-    events = extract_events([LogLine(number, "n", line) for number, line in enumerate(lines)], "level", {})
-    assert [(event.kind, dict(event.facts)) for event in events] == [
-        ("Requesting peer fencing (off)", {"level": "notice"}),
-        ("Adding inet address 192.0.2.1/24", {"level": "info"}),
+def test_an_entry_that_two_queries_have_found_is_one_event_of_its_program() -> None:
+    entry = {"__REALTIME_TIMESTAMP": "1", "MESSAGE": "Ready", "SYSLOG_IDENTIFIER": "redis-server"}
+    text = "\n".join(map(json.dumps, [entry, entry, {**entry, "_SYSTEMD_UNIT": "redis@7001.service"}]))
+    assert [event.kind for event in extract_events(parse_journal(text, "n"), "any", {})] == [
+        "redis-server",
+        "redis@7001",
     ]
 
 
-JULI = """\
-Starting steadfast-tomcat@main.service - Tomcat instance main...
-INFO [org.apache.catalina.startup.VersionLoggerListener] OS Name:               Linux
-SEVERE [org.apache.catalina.ha.tcp.SimpleTcpCluster] Unable to send message through cluster sender.
-org.apache.catalina.tribes.ChannelException: Send failed, attempt:[1] max:[1]; Faulty members:tcp://app1:4000;
-\tat org.apache.catalina.tribes.transport.nio.ParallelNioSender.doLoop(ParallelNioSender.java:220)
-Caused by: java.net.ConnectException: Connection refused (connect failed)
-\t... 33 more
-"""
-
-
-def test_juli_and_systemd_messages_are_events() -> None:
-    events = extract_events([LogLine(1, "n", line) for line in JULI.splitlines()], "juli", {})
-    assert [event.kind for event in events] == [
-        "Starting steadfast-tomcat@main.service -",
-        "Unable to send message",
-    ]
-    assert events[1].reason == "Unable to send message through cluster sender."
-    assert events[1].facts == {"level": "SEVERE", "logger": "SimpleTcpCluster"}
+@pytest.mark.parametrize("reader", LINE_PARSERS)
+@pytest.mark.parametrize(
+    "text",
+    [
+        "connecting with password=S3CRET",
+        "cannot reach https://user:S3CRET@db/",
+        "GET /a;jsessionid=S3CRET.app1 has failed",
+        "AH01071: error, referer: https://shop/reset?code=S3CRET",
+        f"Manager [/a]: Unable to send session [{'53C' * 11}.app1]",
+    ],
+)
+def test_no_secret_becomes_part_of_an_event(reader: str, text: str) -> None:
+    lines = [LogLine(1, "n", text), LogLine(2, "n", f'event=failed why="{text}" detail="{text}"')]
+    events = extract_events(lines, reader, {})
+    assert events
+    assert "S3CRET" not in repr(events)
+    assert "53C53C" not in repr(events)
 
 
 def test_the_message_is_the_reason_and_its_code_stays_in_the_facts() -> None:

@@ -6,6 +6,7 @@ import json
 import re
 from collections.abc import Callable
 from html.parser import HTMLParser
+from itertools import groupby, zip_longest
 from typing import Any
 from xml.etree import ElementTree
 
@@ -104,9 +105,9 @@ def test_the_text_table_names_fault_probe_outage_budget_verdict(make_run: Make, 
         make_run(), make_run(run_id="r2", title="Cut", gap_us=900_000, budgets={"*": {"outage_ms": 650, "errors": 0}})
     )
     lines = render_text(report).splitlines()
-    assert lines[2].split() == ["FAULT", "PROBE", "OUTAGE", "BUDGET", "VERDICT"]
-    assert re.search(r"^Crash of the holder +vip-icmp +500 ms +650 ms +PASS$", lines[4])
-    assert re.search(r"^Cut +vip-icmp +900 ms +650 ms +FAIL$", lines[6])
+    assert lines[2].split() == ["FAULT", "PROBE", "VALUE", "BUDGET", "VERDICT"]
+    assert re.search(r"^Crash of the holder +vip-icmp +0.500 s +0.650 s +PASS$", lines[8])
+    assert re.search(r"^Cut +vip-icmp +0.900 s +0.650 s +FAIL$", lines[4])
     assert any(re.search(r"^ +vip-icmp errors +180 +0 +FAIL$", line) for line in lines)
     assert "  Cut: vip-page: outage 900 ms, 250 ms over the budget of 650 ms" in lines
     assert lines[-1] == "1 of 2 drills failed"
@@ -187,7 +188,7 @@ def test_every_chart_has_a_name_that_says_what_it_shows(make_run: Make, make_rep
     page = Page(render_html(report))
     charts = [attrs for tag, attrs in page.tags if attrs.get("role") == "img"]
     labels = [attrs.get("aria-label") or "" for attrs in charts]
-    assert "vip-icmp: 500 ms, 100 of 2000 attempts lost" in labels
+    assert "vip-icmp: 0.500 s, 100 of 2000 attempts lost" in labels
     assert all(labels)
 
 
@@ -282,7 +283,7 @@ def test_the_picture_is_xml_and_says_what_it_shows(make_run: Make) -> None:
     title = root.find("{http://www.w3.org/2000/svg}title")
     assert title is not None
     assert title.text is not None
-    assert "vip-icmp 500 ms" in title.text
+    assert "vip-icmp 0.500 s" in title.text
 
 
 def test_a_report_is_written_in_all_forms_and_read_again(tmp_path: Any, make_report: Make) -> None:
@@ -319,3 +320,72 @@ def test_a_rehearsal_has_verdict_steps_faults_and_differences_in_this_order(
     parts = ["has failed: Second run", "The cause", *["The fault"] * has_drills, "differs from", "The difference"]
     assert sorted(parts, key=text.index) == parts
     assert '<failure message="The cause"/>' in RENDERINGS["xml"](report)
+
+
+PAGES = ["html", "md", "txt"]
+
+
+@pytest.mark.parametrize("extension", PAGES)
+def test_failed_drills_come_first_in_the_table_and_in_the_details(
+    extension: str, make_run: Make, make_report: Make
+) -> None:
+    runs = [make_run(title="Good"), make_run(run_id="r2", title="Broken", gap_us=900_000)]
+    text = RENDERINGS[extension](make_report(*({**run, "cause": "a timer"} for run in runs)))
+    assert [title for title, _ in groupby(re.findall("Good|Broken", text))] == ["Broken", "Good"] * 2
+
+
+def list_columns(extension: str, text: str) -> list[tuple[str, ...]]:
+    if extension == "html":
+        tables = [
+            [re.findall(r'class="(?:n|n limit|at)"[^>]*>([^<]*)', row) for row in re.split("<tr|<li", table)]
+            for table in re.split("<table|<ol", text)
+        ]
+    else:
+        separator = r"\|" if extension == "md" else "  +"
+        tables = [[re.split(separator, row) for row in table.splitlines()] for table in text.split("\n\n")]
+    return [column for table in tables for column in zip_longest(*(row[::-1] for row in table), fillvalue="")]
+
+
+@pytest.mark.parametrize("extension", PAGES)
+def test_a_column_has_one_unit(extension: str, make_run: Make, make_report: Make) -> None:
+    events = [fault_at(make_run(), at_us, kind="k", reason=str(at_us)) for at_us in (300, 900_000)]
+    slow = make_run(run_id="r2", budgets={"*": 30_000}, events=events)
+    slow["events"][1]["at_us"] = slow["verdicts"][0]["value"] = 13_600_000
+    slow["probes"][0]["latency_us"]["p99"] = slow["probes"][0]["lateness_us"]["max"] = 11_000_000
+    columns = list_columns(extension, RENDERINGS[extension](make_report(make_run(), slow)))
+    units = [set(re.findall(r"(?m)(?:^|/) ?\+?[\d.\u202f]+ (m?s)\b", "\n".join(column))) for column in columns]
+    assert max(map(len, units)) == 1
+
+
+@pytest.mark.parametrize("extension", ["html", "md", "svg"])
+def test_an_event_is_shown_by_its_message(extension: str, make_run: Make, make_report: Make) -> None:
+    run = make_run(events=[fault_at(make_run(), 1000, kind="mod_jk", reason="Worker a is gone", text="[Mon] x")])
+    text = render_picture(run) if extension == "svg" else RENDERINGS[extension](make_report(run))
+    assert {"html": "<strong>", "md": "| node2 | ", "svg": "node2: "}[extension] + "Worker a is gone" in text
+
+
+def test_repeats_are_folded_but_not_into_the_time_before_the_fault(make_run: Make, make_report: Make) -> None:
+    sound = make_run()
+    events = [
+        fault_at(sound, at_us, kind="mod_jk", reason="No answer") for at_us in range(-3 * 10**6, 5_000_001, 10**4)
+    ]
+    events += [fault_at(sound, at_us, kind="vrrp", reason="Is master") for at_us in (10, 20)]
+    run = make_run(events=events)
+    assert [(event["at_us"], event["count"]) for event in run["events"]] == [
+        (-2_000_000, 200),
+        (0, 501),
+        (10, 1),
+        (20, 1),
+    ]
+    assert all("501 times, until 5.000 s" in render(make_report(run)) for render in (render_html, render_markdown))
+
+
+def test_the_page_has_all_events(make_run: Make, make_report: Make) -> None:
+    sound = make_run()
+    run = make_run(events=[fault_at(sound, number, kind="k", reason=f"Line {number}") for number in range(99)])
+    assert "Line 98" in render_html(make_report(run))
+
+
+def test_the_text_fits_a_terminal(make_run: Make, make_report: Make) -> None:
+    report = make_report(make_run(title="A long title " * 6, error="The cluster is not healthy. " * 12))
+    assert max(map(len, render_text(report).splitlines())) <= 120
