@@ -61,8 +61,13 @@ bugfixes:
   - heartbeat - the time that a busy machine needs to start a check no longer counts against its timeout. A check that has not started kills no service.
   - keepalived - plan and check-up read single quotes and escapes in the line of a script as keepalived does.
   - The refusal of a script that another user can change names that script, and the easy ways first. Give the check another user, or copy the script.
+  - drill - the report begins with the failed drills. An event has the message of its log line as its title, repeats are folded, and a column has one unit.
+  - drill - the events lacked the logs of mod_jk, Apache, corosync, the services, keepalived's checks, further instances on a node, and the stopped node.
+  - drill - passwords, session ids and queries of URLs in a log line are masked in the report.
+  - tomcat - the first run no longer warns that the balancers have no VIP. The next plan, verify and the check-up do.
 
 breaking_changes:
+  - drill - ``drill_log_reader`` no longer takes ``log4j``, ``juli`` and ``level``. Write ``any``, which now knows these logs.
   - >-
     A play that has the role of a system without ``steadfast.ha.node`` now gets the ports, kernel settings, names, clock, watchdog and SELinux settings of
     that system, and those that your ``node_*`` variables ask for. Run it with ``--check --diff`` first. To keep the firewall yours, set

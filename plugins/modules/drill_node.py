@@ -41,6 +41,11 @@ options:
     description: Name to the path of a file whose text is returned.
     type: dict
     default: {}
+  log_files:
+    description: Patterns of log files. Their lines since C(SINCE) in O(environment) are returned.
+    type: list
+    elements: str
+    default: []
   environment:
     description: Variables for the commands.
     type: dict
@@ -89,6 +94,14 @@ files:
   description: The text of each of O(files).
   type: dict
   returned: success
+log:
+  description: The lines of O(log_files), each after its seconds since 1970.
+  type: str
+  returned: success
+log_gaps:
+  description: What could not be read of O(log_files).
+  type: list
+  returned: success
 """
 
 import os
@@ -97,6 +110,7 @@ import time
 from ansible_collections.steadfast.ha.plugins.module_utils.host import network, systemd
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_bytes
 from ansible_collections.steadfast.ha.plugins.module_utils.host.listeners import read_listeners
+from ansible_collections.steadfast.ha.plugins.module_utils.host.log_files import read_log_files
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process_unit import attach_process, notice_exit
@@ -146,6 +160,7 @@ def main() -> None:
             "timeout": {"type": "float", "default": 60},
             "commands": {"type": "dict", "default": {}},
             "files": {"type": "dict", "default": {}},
+            "log_files": {"type": "list", "elements": "str", "default": []},
             "environment": {"type": "dict", "default": {}},
         }
     )
@@ -162,6 +177,7 @@ def main() -> None:
         files = {name: read_bytes(path).decode(errors="replace") for name, path in params["files"].items()}
     except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
+    log, log_gaps = read_log_files(params["log_files"], float(params["environment"].get("SINCE", 0)))
     everywhere = [entry for entry in listeners if entry["address"] in ("*", "0.0.0.0", "::")]  # noqa: S104 - compared, not bound
     module.exit_json(
         changed=has_started or bool(params["heal_command"] or params["process"]),
@@ -174,6 +190,8 @@ def main() -> None:
         problem=heal_problem or problem,
         outputs={name: {"code": code, "text": text} for name, (code, text, _errors) in outputs.items()},
         files=files,
+        log=log,
+        log_gaps=log_gaps,
     )
 
 

@@ -23,7 +23,6 @@ PROFILE = Profile(
     holder="n1",
     standbys=["n2"],
     units=dict.fromkeys(NODES, "ha.service"),
-    log_reader="any",
     probes=[
         {"name": "ping", "kind": "icmp", "target": VIP},
         {"name": "keys", "kind": "redis", "target": VIP, "port": 7000, "password_file": "password_file"},

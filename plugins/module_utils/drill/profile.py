@@ -83,8 +83,6 @@ class Profile:
     standbys: Sequence[str]
     #: node -> the unit that a fault stops, kills or freezes there
     units: Mapping[str, str]
-    #: how that unit logs; see ``analysis.events``
-    log_reader: str
     probes: Sequence[ProbeOptions]
     #: Node -> what its faults may cost. A node that is not listed serves no client, and may cost nothing.
     bounds: Mapping[str, Mapping[Effect, Bound]]
@@ -94,8 +92,10 @@ class Profile:
     is_one_machine: bool = False
     #: in a stack, the node that has the VIP in front of ``holder``
     balancer: str = ""
-    #: node -> how its unit logs, if not as ``log_reader`` says
-    log_readers: Mapping[str, str] = field(default_factory=dict)
+    #: What else the report needs from each journal than the units here: options of journalctl, such as ``--unit=a*``.
+    journals: Sequence[str] = ()
+    #: Node -> patterns of its log files. Root reads them, so they never come from what another account can change.
+    log_files: Mapping[str, Sequence[str]] = field(default_factory=dict)
     #: further daemons of the cluster itself; their loss is judged like that of ``units``
     other_units: Sequence[str] = ()
     #: a unit that the cluster starts where it belongs -> an address that it moves with, or ''

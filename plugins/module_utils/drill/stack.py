@@ -32,7 +32,7 @@ def join_profiles(front: Profile, back: Profile) -> Profile:
         summary=f"{front.summary} The user of the drill begins at the Tomcat of {back.holder}.",
         balancer=front.holder,
         units={**front.units, **back.units},
-        log_readers={node: front.log_reader for node in front.units if node not in back.units},
+        journals=[*front.journals, *back.journals],
         other_units=[*front.other_units, *front.units.values()],
         managed_units=front.managed_units,
         probes=[*back.probes, *pings],

@@ -136,7 +136,7 @@ argument_specs:
       drill_log_command:
         type: str
         default: ''
-        description: A shell command that prints the log of a node since C($SINCE), in seconds since 1970. Unless set, the journal of the unit.
+        description: A shell command that prints the log of a node since C($SINCE), in seconds since 1970. It replaces the journal.
       drill_log_format:
         type: str
         default: journal
@@ -147,14 +147,11 @@ argument_specs:
       drill_log_reader:
         type: str
         default: ''
-        description: Which lines are events. Unless set, as the system logs; for another system V(key-value).
+        description: Which lines are events. Unless set, V(any); for another system V(key-value).
         choices:
           - ''
           - key-value
           - any
-          - log4j
-          - level
-          - juli
       drill_baseline_ms:
         type: float
         default: 2000

@@ -9,7 +9,7 @@ drill_title: "Elasticsearch: what the loss of the elected master costs"
 drill_client: client
 drill_nodes: elasticsearch
 drill_service: elasticsearch.service
-drill_log_reader: log4j
+drill_log_reader: any
 
 drill_power_off_command: "{{ lab_driver }} power off {{ node }} --lab {{ lab_name }}"
 drill_power_on_command: "{{ lab_driver }} power on {{ node }} --lab {{ lab_name }}"

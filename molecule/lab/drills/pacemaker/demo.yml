@@ -10,7 +10,7 @@ drill_client: client
 drill_nodes: pacemaker
 drill_vip: "{{ lab_networks.service.vips[0] }}"
 drill_service: pacemaker.service
-drill_log_reader: level
+drill_log_reader: any
 
 drill_power_off_command: "{{ lab_driver }} power off {{ node }} --lab {{ lab_name }}"
 drill_power_on_command: "{{ lab_driver }} power on {{ node }} --lab {{ lab_name }}"

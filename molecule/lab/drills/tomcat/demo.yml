@@ -11,7 +11,7 @@ drill_nodes: "{{ groups.mod_jk + groups.tomcat }}"
 # The holder is the balancer with the VIP. Drills select a Tomcat by name.
 drill_vip: "{{ lab_networks.service.vips[0] }}"
 drill_service: steadfast-tomcat@main.service
-drill_log_reader: juli
+drill_log_reader: any
 
 drill_power_off_command: "{{ lab_driver }} power off {{ node }} --lab {{ lab_name }}"
 drill_power_on_command: "{{ lab_driver }} power on {{ node }} --lab {{ lab_name }}"

@@ -79,8 +79,7 @@ def request_verdict(machine: Machine, _host: str) -> Request:
     about = {**settings.about, **machine.about, "client": describe_client(machine)}
     if machine.progress:
         about.update(seed=machine.progress["seed"], order=", ".join(machine.progress["order"]))
-    reader = settings.log_reader or (profile.log_reader if profile else "key-value")
-    readers = profile.log_readers if profile else {}
+    reader = settings.log_reader or ("any" if settings.system else "key-value")
     subject = " behind ".join(settings.systems) or ", ".join(settings.nodes)
     return Request(
         report={
@@ -96,11 +95,11 @@ def request_verdict(machine: Machine, _host: str) -> Request:
                 {
                     "node": node,
                     "text": text,
-                    "format": settings.log_format,
-                    "reader": readers.get(node, reader),
+                    "format": log_format,
+                    "reader": reader,
                     "clock": machine.clocks.get(node, _UNKNOWN_CLOCK),
                 }
-                for node, text in measurement.logs.items()
+                for (node, log_format), text in measurement.logs.items()
             ],
             "budgets": measurement.planned.budgets,
             "cause": measurement.planned.cause,

@@ -44,7 +44,7 @@ def _go_to(phase: Phase) -> Callable[[Machine, Assess], Phase]:
 
 
 _RULES: Mapping[Phase, _Rule] = {
-    Phase.CHECK: _Rule(nodes.list_intact_nodes, nodes.request_check, nodes.handle_node_reply, nodes.finish_check),
+    Phase.CHECK: _Rule(nodes.list_checked_nodes, nodes.request_check, nodes.handle_node_reply, nodes.finish_check),
     Phase.CLIENT: _Rule(
         client.list_candidates, client.request_client_test, client.handle_client_test, client.finish_client_choice
     ),

@@ -8,7 +8,7 @@ import shlex
 
 from ..fault.record import IN_FORCE
 from ..fault.state_directory import ROOT_DIRECTORY
-from . import names
+from . import logs, names
 from .series import RETURNS
 from .state import Machine, Phase, Round
 from .steps import Cluster, get_unit
@@ -19,10 +19,6 @@ _ROUNDS = 8
 _PAUSE_S = 1.0
 #: seconds that a cluster gets before the first fault
 _FIRST_WAIT_S = 10
-_JOURNAL = (
-    'journalctl --unit "$UNIT" --since "@$SINCE" --lines 2000 --no-pager --quiet '
-    "--output json --output-fields MESSAGE,_SOURCE_REALTIME_TIMESTAMP"
-)
 #: Prints something else after each boot. A container may share the kernel's id, so the start time of init is added.
 _BOOT = "echo $(cat /proc/sys/kernel/random/boot_id)-$(cut -d ' ' -f 22 /proc/1/stat)"
 #: succeeds while a fault of an earlier run is in force on this node
@@ -54,6 +50,16 @@ def list_intact_nodes(machine: Machine) -> list[str]:
     target = machine.measurement.planned.target if machine.measurement else ""
     nodes = [node for node in machine.settings.nodes if node not in machine.broken_nodes]
     return sorted(nodes, key=lambda node: node != target)
+
+
+def list_checked_nodes(machine: Machine) -> list[str]:
+    """Return the nodes without a fault. Then the node whose daemon was just stopped: only its log says how it ended."""
+    nodes = list_intact_nodes(machine)
+    if machine.measurement:
+        planned = machine.measurement.planned
+        if planned.fault == "service_stop" and planned.target in machine.broken_nodes:
+            nodes.append(planned.target)
+    return nodes
 
 
 def list_settling_nodes(machine: Machine) -> list[str]:
@@ -98,6 +104,12 @@ def request_check(machine: Machine, node: str) -> Request:
     settings = machine.settings
     commands = machine.settings.get_commands(node)
     measurement = machine.measurement
+    if node in machine.broken_nodes:
+        only_logs = _build_arguments(machine, node, "", _FIRST_WAIT_S)
+        only_logs.pop("start_unit", None)
+        only_logs["commands"] = {"log": logs.build_command(machine, node)}
+        only_logs["log_files"] = logs.list_files(machine, node)
+        return Request(node=only_logs)
     timeout_s = (
         _compute_remaining_timeout(machine, settings.timeout_seconds)
         # The drill of another cluster may have broken the same machines.
@@ -112,7 +124,8 @@ def request_check(machine: Machine, node: str) -> Request:
     options = [step.get("options", {}) for drill in machine.queue for step in drill["steps"]]
     queries[names.OUTPUT] = "" if measurement else names.build_name_check([{"unit": settings.service}, *options])
     if measurement and node not in measurement.visited:
-        queries["log"] = commands.log or (_JOURNAL if arguments["environment"]["UNIT"] else "")
+        queries["log"] = logs.build_command(machine, node)
+        arguments["log_files"] = logs.list_files(machine, node)
         if is_healed and node == measurement.planned.target:
             planned = measurement.planned
             arguments["heal_command"] = planned.step.get("heal_command") or planned.cleanup_command
@@ -134,6 +147,12 @@ def handle_node_reply(machine: Machine, node: str, reply: Reply) -> None:
     """Record the facts, state, log and problems that a node has returned."""
     facts = reply.node
     measurement = machine.measurement
+    if measurement and machine.phase is Phase.CHECK and node in machine.broken_nodes:
+        # The cluster may have fenced it, and that is no reason to end the drill.
+        logs.record_logs(
+            machine, node, {"log_gaps": [f"the log was not read: {reply.error}"]} if reply.error else facts
+        )
+        return
     if reply.error or facts.get("problem"):
         machine.round.problems.append(f"{node}: {reply.error or facts['problem']}")
     machine.round.facts[node] = facts
@@ -148,7 +167,7 @@ def handle_node_reply(machine: Machine, node: str, reply: Reply) -> None:
         measurement.notes.append(f"{unit} did not start by itself on {node}. The drill started it.")
     if measurement and machine.phase is Phase.CHECK:
         measurement.visited.add(node)
-        measurement.logs.update({node: outputs["log"]} if outputs.get("log") else {})
+        logs.record_logs(machine, node, facts)
 
 
 def finish_settling(machine: Machine, assess: Assess) -> Phase:

@@ -53,7 +53,8 @@ class Measurement:
     planned: PlannedStep
     fault: Optional[FaultTime] = None
     samples: str = ""
-    logs: dict[str, str] = field(default_factory=dict)
+    #: node and format -> text
+    logs: dict[tuple[str, str], str] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
     began_ns: int = 0
     #: see ``Profile.processes``; None once it has its unit

@@ -159,6 +159,7 @@ class NodeArguments(TypedDict, total=False):
     timeout: float
     commands: dict[str, str]
     files: dict[str, str]
+    log_files: list[str]
     environment: dict[str, str]
 
 
@@ -181,6 +182,8 @@ class NodeFacts(TypedDict, total=False):
     problem: str
     outputs: dict[str, Output]
     files: dict[str, str]
+    log: str
+    log_gaps: list[str]
     #: added by the action
     is_controller: bool
 

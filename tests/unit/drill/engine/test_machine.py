@@ -117,7 +117,8 @@ def test_whichever_request_fails_the_series_fails_and_cleans_up(commands: Any, f
     whole = World()
     whole.play(commands=commands, client="n3")
     for number, (_host, request) in enumerate(whole.requests):
-        if request == Request():
+        is_only_log = list((request.node or {}).get("commands", ())) == ["log"]
+        if request == Request() or is_only_log:
             continue
         world = World(failing=number, fails_late=fails_late)
         assert "broken pipe" in find_failure(world.play(commands=commands, client="n3")), request

@@ -24,7 +24,7 @@ def describe_tomcats(holder: str, standby: str) -> Profile:
     units = dict.fromkeys([holder, standby], "tomcat.service")
     bounds = {node: dict.fromkeys(Effect, Bound(3000)) for node in units}
     return Profile(
-        "", holder, [standby], units, "juli", [{"name": "user", "kind": "session", "target": VIP, "path": "/"}], bounds
+        "", holder, [standby], units, [{"name": "user", "kind": "session", "target": VIP, "path": "/"}], bounds
     )
 
 

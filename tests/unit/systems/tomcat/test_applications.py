@@ -15,6 +15,7 @@ from module_utils.drill.profile import Profile
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.operations.drill import DrillQuery
 from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.planning.assessment import verify_cluster
 from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.change.catalina.sandbox import summarize_log
 from module_utils.systems.tomcat.change.plan import plan_change
@@ -147,6 +148,21 @@ def test_verify_fails_if_all_tomcats_are_masked(tmp_path: Path, asked: tuple[str
     nodes.stopped_by_hand = nodes.masked = {"app1", "app2"}
     errors = judge_states(TOMCAT, {host: nodes.read_state(host) for host in asked}).errors
     assert "no-tomcat-serves:/shop" in [finding.name for finding in errors]
+
+
+def test_a_drill_reads_the_logs_of_each_balancer(tmp_path: Path) -> None:
+    log_files = describe_drill(Nodes(tmp_path)).log_files
+    assert list(log_files) == ["lb1", "lb2"]
+    for name in ("apache2/mod_jk.log", "apache2/error.log", "httpd/mod_jk.log", "httpd/ssl_error_log"):
+        assert any(Path("/var/log", name).match(pattern) for pattern in log_files["lb2"])
+
+
+def test_a_missing_vip_is_reported_by_verify_but_not_by_the_run_that_builds_the_balancers(tmp_path: Path) -> None:
+    nodes = Nodes(tmp_path)
+    nodes.holder = ""
+    for is_verify in (True, False):
+        warnings = verify_cluster(TOMCAT, nodes.build_cluster(), None, is_strict=is_verify).warnings
+        assert ("balancers-without-vip" in [finding.rule for finding in warnings]) == is_verify
 
 
 def test_a_drill_asks_a_replicated_application_and_names_the_others(tmp_path: Path) -> None:

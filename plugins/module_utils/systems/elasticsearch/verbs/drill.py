@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+import glob
+
 from ....drill.probe.spec import Address, ProbeOptions
 from ....drill.profile import Bound, ClientFile, Effect, Profile
 from ....pipeline.errors import ValidationError, raise_errors
@@ -79,6 +81,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         warnings.append("Indices without a replica cannot be used while their node is down.")
     if "password_file" in files and not probe["tls"]:
         warnings.append("Without TLS, a local user who takes the port of the stopped node gets the probe's password.")
+    log_dir = query.get_variable(holder, "elasticsearch_log_dir") or "/var/log/elasticsearch"
+    log_file = glob.escape(f"{log_dir}/{state['cluster_name'].replace('/', '')}.log")
     return Profile(
         summary=f"{holder} is the elected master.",
         holder=holder,
@@ -88,7 +92,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             for node, node_state in query.states.items()
         },
         processes=processes,
-        log_reader="log4j",
+        # The vendor's unit logs only into a file.
+        log_files={node: [log_file] for node, node_state in query.states.items() if node_state["is_foreign"]},
         probes=[probe],
         limits={"documents": {"lost_writes": 0, "lost_protected_writes": 0}},
         # Each node has shards, so none is idle.

@@ -81,7 +81,6 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             node: f"{query.get_variable(node, 'heartbeat_service_name') or 'heartbeat'}.service"
             for node in query.states
         },
-        log_reader="any" if is_linux_ha else "key-value",
         probes=service.probes,
         optional_probes=service.optional_probes,
         bounds={service.holder: bounds},

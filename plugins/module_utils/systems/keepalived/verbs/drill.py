@@ -7,6 +7,7 @@ from __future__ import annotations
 from ....drill.profile import NO_OUTAGE, REACTION_MS, Bound, Effect, Profile
 from ....host.listeners import Listener, Offer
 from ....pipeline.operations.drill import DrillQuery, choose_vip, format_timer
+from ..config.calls import RUNNER
 from ..config.timing import compute_bounds
 from ..types import Delays, State
 
@@ -62,7 +63,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             node: f"{query.get_variable(node, 'keepalived_service_name') or 'keepalived'}.service"
             for node in query.states
         },
-        log_reader="any",
+        # The journal may not find the unit of a check, which ends at once.
+        journals=[f"--identifier={RUNNER}"],
         probes=service.probes,
         optional_probes=service.optional_probes,
         bounds={service.holder: bounds},

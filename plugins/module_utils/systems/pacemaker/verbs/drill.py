@@ -60,7 +60,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         ],
         units={node: entry["layout"]["services"]["pacemaker"] for node, entry in query.states.items()},
         other_units=[state["layout"]["services"]["corosync"]],
-        log_reader="level",
+        journals=["--unit=sbd.service", "--unit=corosync-qdevice.service"],
         probes=[_slow_down(probe) if databases else probe for probe in service.probes],
         optional_probes=service.optional_probes,
         bounds={

@@ -25,6 +25,8 @@ _HANDOVER = Bound(500)
 #: until the watcher of a master acts on a full disk
 _DISK_CHECK_MS = 3000
 _MAX_PROBED_SHARDS = 8
+#: The instances of the packages log into files.
+_PACKAGE_LOGS = ("/var/log/redis/*.log", "/var/log/valkey/*.log")
 
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
@@ -68,7 +70,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         restart_risk="instances share their data files, so a master that returns before a failover loads other keys"
         if any(instance["shares_files"] for instance in targets.values())
         else "",
-        log_reader="any",
+        journals=["--unit=steadfast-redis*", "--unit=redis*", "--unit=valkey*"],
+        log_files={node: _PACKAGE_LOGS for node, instance in instances.values() if instance["is_foreign"]},
         probes=probes,
         limits={probe["name"]: {"lost_protected_writes": 0} for probe in probes},
         bounds={node: compute_bounds(state, targets.get(node), loss) for node, state in query.states.items()},

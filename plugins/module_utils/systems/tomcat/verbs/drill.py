@@ -30,6 +30,8 @@ _APACHE_RESTART = Bound(1500, "systemd starts Apache again after a crash")
 _TIMEOUT_MS = 30000
 #: For a page that keeps no session. A login form changes the id at each request, and that is no loss.
 _NO_COOKIE = "none"
+_APACHE_UNITS = ("apache2.service", "httpd.service")
+_APACHE_LOG_DIRS = ("/var/log/apache2", "/var/log/httpd")
 
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
@@ -127,7 +129,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             if name.startswith(BY_HAND_PREFIX)
         },
         is_one_machine=bool(is_foreign) and len(query.states) == 1 and len(places) > 1,
-        log_reader="juli",
+        journals=_list_journals(query),
+        log_files={node: _list_log_files(query, node) for node in vips},
         probes=[probe],
         limits={"user": {"lost_sessions": 0}} if is_promised else {},
         untested={"user": {"lost_sessions": untested}} if untested else {},
@@ -208,6 +211,22 @@ def _find_units(query: DrillQuery[State], names: Mapping[str, str]) -> dict[str,
         node: format_unit(query.get_variable(node, "tomcat_service_name") or "steadfast-tomcat", name)
         for node, name in names.items()
     }
+
+
+def _list_journals(query: DrillQuery[State]) -> list[str]:
+    """A node may have more Tomcats than the one that a fault acts on."""
+    tomcats = [
+        _find_units(query, {node: name})[node] for node, state in query.states.items() for name in state["instances"]
+    ]
+    return [f"--unit={unit}" for unit in dict.fromkeys([*_APACHE_UNITS, *tomcats])]
+
+
+def _list_log_files(query: DrillQuery[State], node: str) -> list[str]:
+    own_directory = (query.get_variable(node, "mod_jk_layout") or {}).get("log_dir")
+    directories = [own_directory] if own_directory else _APACHE_LOG_DIRS
+    patterns = [f"{directory}/{name}" for directory in directories for name in ("*jk*log", "*error*log")]
+    own_file = query.get_variable(node, "mod_jk_log_file")
+    return [*patterns, own_file] if own_file else patterns
 
 
 def _find_own_address(state: State) -> str:
