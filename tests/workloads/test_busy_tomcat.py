@@ -31,7 +31,7 @@ PAGES = {
         cart.add(1); %><%= cart.size() %> <%= java.net.InetAddress.getLocalHost().getHostName() %>""",
     "halt": "<% Runtime.getRuntime().halt(1); %>",
     "fill": """<%! static java.util.List<long[]> all = new java.util.LinkedList<>(); %>
-        <% while (true) all.add(new long[16]); %>""",
+        <% while (all.add(new long[16])) {} %>""",
 }
 #: Each user clicks until a file exists, and prints the answers.
 SHOPPERS = """

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from typing import Optional
 
 from ..analysis.measures import MEASURES
+from ..probe.spec import ADDRESS_KINDS
 from .types import EventResult, ProbeResult, Report, Run
 
 VERDICT_LABELS: Mapping[str, str] = {
@@ -78,8 +79,19 @@ def find_longest_outage_us(run: Run) -> int:
     return max((probe["measures"]["outage_us"] for probe in run["probes"]), default=0)
 
 
+def format_probe_name(run: Run, name: str) -> str:
+    """Return the name of a probe for a table. One that the kernel answers says nothing about the service."""
+    is_address = any(probe["name"] == name and probe["kind"] in ADDRESS_KINDS for probe in run["probes"])
+    return f"{name} (address only)" if is_address else name
+
+
 def explain_outage(run: Run) -> str:
     """Return the outage with its cause, such as ``4.7 s: heartbeat_deadtime is 5 s``."""
+    is_address = run["probes"] and all(probe["kind"] in ADDRESS_KINDS for probe in run["probes"])
+    return f"address only: {_explain_longest_outage(run)}" if is_address else _explain_longest_outage(run)
+
+
+def _explain_longest_outage(run: Run) -> str:
     outage_us = find_longest_outage_us(run)
     if not outage_us:
         return "no outage"

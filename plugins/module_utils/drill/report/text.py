@@ -12,6 +12,7 @@ from .formatting import (
     find_longest_outage_us,
     format_headline,
     format_measure,
+    format_probe_name,
     format_verdict,
     sort_runs,
 )
@@ -58,7 +59,7 @@ def _list_fault_lines(report: Report) -> list[str]:
             rows.append(
                 [
                     fault,
-                    row["probe"] + measure,
+                    format_probe_name(run, row["probe"]) + measure,
                     format_measure(row["measure"], row["value"]),
                     format_measure(row["measure"], row["budget"]),
                     format_verdict(row["result"]),
