@@ -234,6 +234,11 @@ not_primary:
   type: list
   elements: str
   returned: always
+drop_rules:
+  description: With the part C(slow), each instance that drops packets for its addresses, to its C(services) and
+    C(is_in_force).
+  type: dict
+  returned: always
 cloud_addresses:
   description: Each address that a provider has to route to this node, to its C(error) and C(has_status_command).
   type: dict

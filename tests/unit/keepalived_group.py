@@ -51,7 +51,7 @@ def make_idle(name: str, network: str = "192.0.2", interface: str = "eth0") -> d
         "running": False, "pid": 0, "is_enabled": False, "config_file": PATH, "is_foreign": False, "is_edited": False,
         "shared_hash": "", "maintenance_file": "", "is_in_maintenance": False,
         "script_failures": [], "not_primary": [], "virtual_services": [], "fault_causes": {}, "cloud_addresses": {},
-        "failed_scripts": [], "start_programs": [], "instances": {}, "neighbours": {},
+        "drop_rules": {}, "failed_scripts": [], "start_programs": [], "instances": {}, "neighbours": {},
         "interfaces": {"lo": [], interface: [dict(zip(("address", "prefix", "scope"), entry)) for entry in addresses]},
         "default_interface": interface, "macs": [name], "vips": [], "held_here": [], "members": [], "not_checked": [],
         "os_family": "Debian", "has_selinux": False,

@@ -52,12 +52,13 @@ class FindingData(TypedDict):
     level: Optional[Level]
     stake: Optional[Stake]
     refusal: Optional[Refusal]
+    may_stop_clients: Optional[bool]
     remedy: str
 
 
 @dataclass(frozen=True)
 class Finding:
-    """One place at which a rule does not hold. A check leaves the last five fields out, unless they differ."""
+    """One place at which a rule does not hold. A check leaves the last six fields out, unless they differ."""
 
     #: the name in the inventory; '' for the whole cluster
     host: str
@@ -85,6 +86,8 @@ class Finding:
     level: Optional[Level] = None
     stake: Optional[Stake] = None
     refusal: Optional[Refusal] = None
+    #: see ``Rule``
+    may_stop_clients: Optional[bool] = None
     #: what to do, without the last full stop
     remedy: str = ""
 
@@ -102,6 +105,11 @@ class Finding:
     def is_outage(self) -> bool:
         """Whether clients are not served, now or after one loss."""
         return self.level == "high" and self.stake in ("service", "failover")
+
+    @property
+    def is_outage_now(self) -> bool:
+        """Whether clients are not served now, or not all of them."""
+        return self.level == "high" and self.stake == "service"
 
     def to_data(self) -> FindingData:
         """Return it as plain data. ``Finding(**data)`` is the way back."""

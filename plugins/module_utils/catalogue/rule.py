@@ -37,15 +37,21 @@ class Rule(Generic[FilesT, RuntimeT]):
     is_transient: bool = False
     #: the values that its remedy advises, or that of one of its findings
     advises: Sequence[ValueAdvice] = ()
+    #: Whether clients may get no answer now, if it is found on a member that serves. At any level, the check-up then
+    #: calls no machine safe. None: they may if the stake is service. Plan and verify go by level and stake.
+    may_stop_clients: Optional[bool] = None
 
     def complete(self, finding: Finding) -> Finding:
         """Return a finding with the values of this rule where it has none of its own."""
+        stake = finding.stake or self.stake
+        answers = (finding.may_stop_clients, self.may_stop_clients, stake == "service")
         return replace(
             finding,
             rule=self.name,
             level=finding.level or self.level,
-            stake=finding.stake or self.stake,
+            stake=stake,
             refusal=finding.refusal or self.refusal,
+            may_stop_clients=next(answer for answer in answers if answer is not None),
             remedy=finding.remedy or self.remedy,
         )
 

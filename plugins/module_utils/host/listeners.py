@@ -19,7 +19,7 @@ _UID = re.compile(r" uid:(\d+)$")
 #: The kernel keeps only so many characters of the name of a process.
 _PROCESS_NAME_LENGTH = 15
 #: SSH, rpcbind, pcsd, LLMNR and node_exporter: they belong to the node, not to a service of the cluster
-_NODE_PORTS = (22, 111, 2224, 5355, 9100)
+NODE_PORTS = (22, 111, 2224, 5355, 9100)
 #: Other ports get no request, unless a web server has them: databases log it as an attack, and printers print it.
 WEB_PORTS = {80: "http", 8000: "http", 8080: "http", 443: "https", 8443: "https"}
 
@@ -138,7 +138,7 @@ def build_offer(
             owners = listener["owners"]
         if owners and listener not in listeners.get(owners[0], ()):
             listeners.setdefault(owners[0], []).append(listener)
-        elif not owners and listener["protocol"] == "tcp" and listener["port"] not in _NODE_PORTS:
+        elif not owners and listener["protocol"] == "tcp" and listener["port"] not in NODE_PORTS:
             is_at_vip = any(is_listening_at(listener, address) for address in addresses)
             (others if is_at_vip else elsewhere).append(listener)
     return {

@@ -123,6 +123,8 @@ class InstanceState(TypedDict):
     adverts_sent: int
     adverts_received: int
     became_master: int
+    #: whether it drops the packets for its addresses when it is master
+    drops_packets: bool
 
 
 class Line(TypedDict):
@@ -225,6 +227,15 @@ class VirtualService(TypedDict):
     paths: dict[str, Optional[bool]]
 
 
+class DropRule(TypedDict):
+    """The rule by which an instance drops the packets for its addresses."""
+
+    #: what waits for clients at these addresses on this node, such as ``nginx (tcp/80)``
+    services: list[str]
+    #: whether a packet was dropped; None on a backup, or if that cannot be tried
+    is_in_force: Optional[bool]
+
+
 class State(DaemonState):
     """See RETURN of the module keepalived_info."""
 
@@ -267,6 +278,7 @@ class State(DaemonState):
     script_failures: list[ScriptFailure]
     virtual_services: list[VirtualService]
     not_primary: list[str]
+    drop_rules: dict[str, DropRule]
     cloud_addresses: dict[str, CloudRoute]
 
 

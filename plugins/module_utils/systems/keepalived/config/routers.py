@@ -14,6 +14,8 @@ from .parser import Document, Statement, find_all, find_last, get_value, merge_b
 PASSWORD_BYTES = 8
 #: keywords that bind an instance to a device, beside ``interface``
 _BINDINGS = ("use_vmac", "use_ipvlan", "vrf")
+#: of the node that owns the addresses (RFC 5798, 5.2.4)
+OWNER_PRIORITY = 255
 
 
 class Router(TypedDict):
@@ -32,6 +34,8 @@ class Router(TypedDict):
     priority: int
     #: whether it takes the addresses from a master with a lower priority
     preempts: bool
+    #: whether keepalived, as master, drops the packets for its addresses
+    drops_packets: bool
     #: in seconds
     advert_int: float
     #: type and password as they are sent, or ''
@@ -104,6 +108,7 @@ def _read_router(instance: Statement, global_defs: Sequence[Statement]) -> Route
         "version": version,
         "priority": int(_read_number(body, "priority", 100)),
         "preempts": find_last(body, "nopreempt") is None,
+        "drops_packets": _drops_packets(body, global_defs, version),
         "advert_int": _read_number(body, "advert_int", 1),
         "authentication": f"{auth_type} {password}" if auth_type and version == 2 else "",
         "checks_sender": (has_password or checks_source) if peers else (has_password and auth_type == "AH"),
@@ -113,6 +118,18 @@ def _read_router(instance: Statement, global_defs: Sequence[Statement]) -> Route
         "unicast_peers": peers,
         "multicast_group": "" if peers else get_value(body, "mcast_dst_ip", group).lower(),
     }
+
+
+def _drops_packets(body: Sequence[Statement], global_defs: Sequence[Statement], version: int) -> bool:
+    """As in keepalived's vrrp_complete_instance. In strict mode, version 2 ignores ``accept``."""
+    if _read_number(body, "priority", 100) == OWNER_PRIORITY:
+        return False
+    is_strict = find_last(global_defs, "vrrp_strict") is not None
+    if find_last(body, "strict_mode"):
+        is_strict = get_value(body, "strict_mode") not in ("off", "false", "no")
+    if find_last(body, "no_accept"):
+        return True
+    return is_strict and (version == 2 or not find_last(body, "accept"))
 
 
 def _read_address(statement: Statement, position: int = 0) -> str:

@@ -20,6 +20,7 @@ from ....host.process import HostError, Run
 from ....host.process_table import read_program
 from ....trust.commands import describe_unsafe_command
 from ....trust.files import format_refusal
+from ..config.routers import OWNER_PRIORITY
 from ..types import InstanceState
 
 #: from keepalived's vrrp.h
@@ -135,4 +136,5 @@ def _parse_instance(data: Mapping[str, Any], stats: Mapping[str, int]) -> Instan
         "adverts_sent": stats.get("advert_sent", 0),
         "adverts_received": stats.get("advert_rcvd", 0),
         "became_master": stats.get("become_master", 0),
+        "drops_packets": not data.get("accept", True) and data.get("base_priority") != OWNER_PRIORITY,
     }

@@ -33,6 +33,7 @@ from ..config.weights import read_weighted_checks
 from ..rules.node import list_problems
 from ..types import State
 from .config_test import check_present_file
+from .drop_rules import add_drop_rules
 from .dump import request_dump, request_failed_scripts
 from .files import describe_files
 from .lvs import add_paths, add_virtual_services
@@ -81,6 +82,7 @@ def read_state(
     if "files" in parts:
         _add_files(node, reading)
     if "slow" in parts:
+        add_drop_rules(node.run, reading.state)
         add_paths(node.run, reading.state)
         ask_providers(reading.state, reading.document)
         if reading.header.shared_hash:
@@ -186,6 +188,7 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
         "fault_causes": {},
         "virtual_services": [],
         "not_primary": [],
+        "drop_rules": {},
         "cloud_addresses": {},
     }
     if not pid:

@@ -14,12 +14,14 @@ from ....catalogue.rules.standbys import SERVICE_CONFIG
 from ..types import KeepalivedRule
 from . import checks, instances, lvs, results, runtime
 from .exposure import DANGERS
+from .strict_mode import STRICT_MODE
 
 RULES: Sequence[KeepalivedRule] = (
     CLIENTS_NOT_SERVED,
     *vips.RULES,
     *runtime.RULES,
     *instances.RULES,
+    STRICT_MODE,
     *checks.RULES,
     *results.RULES,
     *lvs.RULES,

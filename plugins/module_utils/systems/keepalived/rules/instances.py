@@ -165,13 +165,6 @@ def _check_nopreempt(facts: KeepalivedFacts) -> Iterator[Finding]:
             yield Finding(host, text, get_location(router, "state"), router["name"])
 
 
-def _check_strict(facts: KeepalivedFacts) -> Iterator[Finding]:
-    for host, files, router in list_routers(facts.members):
-        location = files["global_keywords"].get("vrrp_strict")
-        if location and router["priority"] != 255 and {"accept", "strict_mode"}.isdisjoint(router["locations"]):
-            yield Finding(host, "vrrp_strict is on", location)
-
-
 def _check_garp(facts: KeepalivedFacts) -> Iterator[Finding]:
     for host, files, router in list_routers(facts.members):
         keywords = [*router["locations"], *files["global_keywords"]]
@@ -293,17 +286,6 @@ RULES: Sequence[KeepalivedRule] = (
         consequence="The VIP moves back at each reboot",
         remedy="Write state BACKUP on all members",
         source=MANUAL,
-    ),
-    Rule(
-        "strict-mode",
-        "medium",
-        "service",
-        needs=["files"],
-        check=_check_strict,
-        title="vrrp_strict drops packets for the VIP",
-        consequence="The VIP is there, and does not answer",
-        remedy="Remove vrrp_strict, unless the hosts only route",
-        source="github.com/acassen/keepalived/issues/1373",
     ),
     Rule(
         "arp-not-repeated",
