@@ -37,6 +37,9 @@ security_fixes:
   - checkup - a local user could keep the real Apache from being read, by an application whose name is not UTF-8.
 
 bugfixes:
+  - checkup - the verdict called a cluster safe beside findings with which clients may get no answer, and listed such members as serving.
+  - keepalived - ``strict-mode`` is ``high`` if the packets for a service are dropped, now or after a failover. It also knows ``no_accept``.
+  - checkup - it names the failover software that it cannot judge, such as Redis Sentinel, Patroni and Galera.
   - >-
     pacemaker - on Debian, ``fence_ipmilan`` could not fence, because nothing installed ``ipmitool``. The role now installs the programs that your fence
     agents run, such as ``ipmitool``, ``snmp`` and ``sg3-utils``.
@@ -63,6 +66,8 @@ bugfixes:
   - The refusal of a script that another user can change names that script, and the easy ways first. Give the check another user, or copy the script.
 
 breaking_changes:
+  - checkup - with ``checkup_fail_on``, an outage fails the run even if ``ha_accept`` names it. So does a service that cannot be checked, unless
+    ``ha_accept`` names the rule. In ``report.json``, the ``state`` of a member can also be ``failing`` or ``unknown``.
   - >-
     A play that has the role of a system without ``steadfast.ha.node`` now gets the ports, kernel settings, names, clock, watchdog and SELinux settings of
     that system, and those that your ``node_*`` variables ask for. Run it with ``--check --diff`` first. To keep the firewall yours, set

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterator
 
@@ -93,3 +94,14 @@ def test_each_planted_fault_is_found(estate: Estate) -> None:
         *(rule for rule, _text in faults.values()),
         "restart-pending",
     }
+
+
+def test_a_vip_that_drops_packets_is_an_outage_and_sentinel_is_named(estate: Estate) -> None:
+    if estate.system != "keepalived":
+        pytest.skip("only keepalived has vrrp_strict")
+    estate.run_script("strict.sh")
+    assert "drops the packets for nginx (tcp/80)" in run_checkup(estate, ["high"])["strict-mode"]
+    report = json.loads((estate.directory / "checkup" / "report.json").read_text(encoding="utf-8"))
+    (cluster,) = report["clusters"]
+    assert (cluster["verdict"]["state"], cluster["members"][0]["state"]) == ("down", "failing")
+    assert "cannot judge Redis Sentinel on web1, web2" in str(report["not_checked"])

@@ -136,6 +136,7 @@ def build_estate(hosts: Hosts) -> StandIns:
                 "exports": {},
                 "errors": {},
                 "skipped": [],
+                "unsupported": [],
                 "started_by": {},
                 "not_checked": [],
             }

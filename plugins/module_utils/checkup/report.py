@@ -16,7 +16,7 @@ from ..catalogue.finding import LEVELS, Finding, Level, Value
 from ..catalogue.output import format_evidence, list_odd_members
 from ..catalogue.rule import Results, Rule, apply_rules
 from .estate import Estate
-from .reserve import Reserve, judge_reserve
+from .reserve import MemberState, Reserve, judge_members, judge_reserve
 
 SILENT_HOST: Rule[None, None] = Rule(
     "host-not-read",
@@ -29,6 +29,8 @@ SILENT_HOST: Rule[None, None] = Rule(
     remedy="Start the host, or correct the connection. The check-up needs root or sudo, and Python 3.9 or newer",
     source="the inventory",
 )
+#: ``Gap.rule`` for the software that no system reads
+UNSUPPORTED = "not-supported"
 _WEB_ADDRESS = re.compile(r"(?:[\w-]+\.)+(?:com|org|io|co|net)/\S+")
 
 
@@ -87,8 +89,7 @@ class MemberSummary:
     name: str
     role: str
     version: str
-    #: serving, reserve or stopped
-    state: str
+    state: MemberState
     #: the first host of the cluster on the same physical machine
     machine: str
     #: the rules that it is at fault for, at its worst level; without advice, and without what is accepted
@@ -113,6 +114,8 @@ class ClusterSummary:
     started_by: Sequence[str]
     #: false if only local users run it; see ``Estate.is_trusted``
     is_trusted: bool
+    #: whether it fails ``checkup_fail_on`` even without an open finding
+    is_failing: bool
 
 
 @dataclass
@@ -132,8 +135,9 @@ class Report:
         return [entry for entry in self.findings if entry.level in levels and not entry.is_accepted]
 
     def fails_on(self, level: Level) -> bool:
-        """Return whether there is an open finding, or no cluster. The clusters of local users do not count."""
-        if not any(cluster.is_trusted for cluster in self.clusters):
+        """Return whether there is an open finding, a failing cluster, or no cluster. Local users' do not count."""
+        trusted = [cluster for cluster in self.clusters if cluster.is_trusted]
+        if not trusted or any(cluster.is_failing for cluster in trusted):
             return True
         ignored = {cluster.name for cluster in self.clusters if not cluster.is_trusted}
         return any(entry.cluster not in ignored for entry in self.list_open(level))
@@ -157,6 +161,9 @@ def build_report(estate: Estate) -> Report:
             Gap(gap.rule, facts.name, f"{gap.host}: {gap.reason}" if gap.host else gap.reason)
             for gap in results.not_checked
         ]
+    for name in dict.fromkeys(name for survey in estate.surveys.values() for name in survey["unsupported"]):
+        hosts = ", ".join(host for host, survey in estate.surveys.items() if name in survey["unsupported"])
+        report.not_checked.append(Gap(UNSUPPORTED, "", f"the check-up cannot judge {name} on {hosts}"))
     for host, survey in estate.surveys.items():
         reasons = [
             f"{host} runs {name} in a container. Add the container to the inventory" for name in survey["skipped"]
@@ -224,10 +231,11 @@ def _summarize(estate: Estate, facts: Facts[Any, Any], results: Results, accepta
         _summarize_member(
             facts.system,
             member,
+            state,
             first_hosts[facts.machines[member.host]["physical_id"] or member.host],
             [*faults.get(member.label, ()), *faults.get(member.host, ())],
         )
-        for member in facts.members
+        for member, state in zip(facts.members, judge_members(facts, results))
     ]
     return ClusterSummary(
         facts.name,
@@ -239,18 +247,26 @@ def _summarize(estate: Estate, facts: Facts[Any, Any], results: Results, accepta
         f"{estate.command} steadfast.ha.drill -e ha_system={facts.system} {options}",
         estate.list_starting_users(facts),
         estate.is_trusted(facts),
+        _is_failing(results, acceptance),
     )
 
 
-def _summarize_member(system: str, member: Member[Any, Any], machine: str, faults: Sequence[Finding]) -> MemberSummary:
+def _is_failing(results: Results, acceptance: Acceptance) -> bool:
+    """An outage is no risk that could be accepted. That the service cannot be judged is one, by the rule's name."""
+    has_outage = any(finding.is_outage_now and finding.may_stop_clients for finding in results.findings)
+    return has_outage or any(gap.hides_service and gap.rule not in acceptance.names for gap in results.not_checked)
+
+
+def _summarize_member(
+    system: str, member: Member[Any, Any], state: MemberState, machine: str, faults: Sequence[Finding]
+) -> MemberSummary:
     level = next((level for level in ("high", "medium") if any(fault.level == level for fault in faults)), "")
-    state = "serving" if member.is_serving else "reserve"
     return MemberSummary(
         host=member.host,
         name=" ".join(dict.fromkeys(filter(None, (member.program or system, member.instance)))),
         role=member.role,
         version=member.version,
-        state=state if member.pid else "stopped",
+        state=state,
         machine=machine,
         faults=list(dict.fromkeys(fault.rule for fault in faults if fault.level == level)),
         fault_level=level,

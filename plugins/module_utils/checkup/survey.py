@@ -12,6 +12,7 @@ from ..catalogue.facts import Machine, Member
 from ..catalogue.machine import build_query, read_machine
 from ..catalogue.reader import Reader
 from ..host.inspection import Node
+from .unsupported import list_unsupported
 
 
 class User(TypedDict):
@@ -35,6 +36,8 @@ class Survey(TypedDict):
     started_by: dict[str, User]
     #: the programs that run in containers of this host
     skipped: list[str]
+    #: the failover software that no system reads
+    unsupported: list[str]
     #: see ``Node.not_checked``
     not_checked: list[str]
 
@@ -67,6 +70,7 @@ def read_survey(node: Node, readers: Mapping[str, Reader[Any, Any]], *, has_expo
             for process in node.list_without_unit({member.pid for member in all_members})
         },
         "skipped": sorted(node.skipped),
+        "unsupported": list_unsupported(node.list_processes(), {member.pid for member in all_members}),
         "not_checked": list(node.not_checked.values()),
     }
     # Ansible rejects the whole result if one file name in it is no UTF-8.

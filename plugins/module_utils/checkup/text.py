@@ -9,7 +9,7 @@ from collections.abc import Iterable, Sequence
 from ..host.inspection import to_printable
 from ..pipeline.plan import format_table
 from .estate import USER_VARIABLES
-from .report import Entry, Report
+from .report import UNSUPPORTED, ClusterSummary, Entry, Report
 
 _MOST_NAMES = 4
 
@@ -22,6 +22,8 @@ def format_summary(report: Report) -> str:
         f"{levels.count('medium')} medium, {levels.count('advice')} advice, {len(report.findings) - len(levels)} "
         f"accepted. Not checked: {len(report.not_checked)}."
     )
+    if failing := _shorten(cluster.name for cluster in report.clusters if cluster.is_failing):
+        summary += f" Clients are not served, or that could not be checked: {failing}."
     ignored = [format_title(cluster.name, cluster.started_by) for cluster in report.clusters if not cluster.is_trusted]
     if ignored:
         summary += (
@@ -49,7 +51,7 @@ def format_report(report: Report, page_path: str) -> str:
         (
             format_title(cluster.name, cluster.started_by),
             _shorten(member.host for member in cluster.members),
-            _shorten(member.host for member in cluster.members if member.state == "serving") or "NONE",
+            _format_serving(cluster),
         )
         for cluster in report.clusters
     ]
@@ -59,11 +61,12 @@ def format_report(report: Report, page_path: str) -> str:
         for entry in entries
     ]
     advice = dict.fromkeys(entry.rule for entry in report.list_open("advice") if entry.level == "advice")
-    subjects = {gap.reason: gap.rule or "a part" for gap in report.not_checked}
+    subjects = {gap.reason: gap.rule or "a part" for gap in report.not_checked if gap.rule != UNSUPPORTED}
     gaps = [
         f"{place.host} was not read: {place.text}" for entry in entries if not entry.cluster for place in entry.places
     ]
     gaps += [f"Not checked ({subject}): {reason}." for reason, subject in subjects.items()]
+    unsupported = [f"Not checked: {gap.reason}." for gap in report.not_checked if gap.rule == UNSUPPORTED]
     paragraphs = [
         "\n".join(
             f"{format_title(cluster.name, cluster.started_by)}: {cluster.verdict.text}" for cluster in report.clusters
@@ -71,13 +74,18 @@ def format_report(report: Report, page_path: str) -> str:
         _format_rows(("cluster", "hosts", "serving"), clusters) or "No cluster was found on the hosts that were read.",
         _format_rows(("level", "cluster", "members", "finding", "rule"), findings),
         f"Advice: {', '.join(advice)}." if advice else "",
-        "\n".join(gaps[:_MOST_NAMES]),
+        "\n".join([*unsupported, *gaps[:_MOST_NAMES]]),
         f"{format_summary(report)}\nValues, remedies and commands: {page_path}",
     ]
     if report.clusters:
         drill = "Only a drill proves a failover. This shows its plan; with -e drill_confirm=yes it breaks the cluster:"
         paragraphs.append("\n  ".join([drill, *(cluster.drill_command for cluster in report.clusters)]))
     return to_printable("\n\n".join(filter(None, paragraphs)))
+
+
+def _format_serving(cluster: ClusterSummary) -> str:
+    serving = _shorten(member.host for member in cluster.members if member.state == "serving")
+    return serving or ("NOT KNOWN" if any(member.state == "unknown" for member in cluster.members) else "NONE")
 
 
 def _shorten(members: Iterable[str]) -> str:

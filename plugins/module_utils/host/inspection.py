@@ -66,6 +66,10 @@ class Node:
     def _processes(self) -> list[Process]:
         return read_processes()
 
+    def list_processes(self) -> list[Process]:
+        """Return all processes outside containers. Any user can choose their names."""
+        return [process for process in self._processes if not process.is_in_container]
+
     def find_processes(self, *names: str, argument: str = "") -> list[Process]:
         """Return the processes with one of these names and this text in an argument, without their forks.
 

@@ -13,7 +13,8 @@ argument_specs:
         default: never
         choices: [never, high, medium]
         description: The lowest level of a finding that fails the run, unless C(ha_accept) names it.
-          With V(high) or V(medium), it also fails if it finds no cluster. A cluster that only local users run does not count.
+          With V(high) or V(medium), it also fails if it finds no cluster, if clients are not served, or if that cannot be checked.
+          A cluster that only local users run does not count.
       checkup_report_dir:
         type: str
         default: checkup

@@ -6,7 +6,9 @@ from __future__ import annotations
 
 import dataclasses
 import importlib
+import re
 from collections import Counter
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -40,6 +42,30 @@ PARTS = {
 }
 #: Each system fills the fields for these rules in its own way, so each needs an example.
 IN_EACH_SYSTEM = ("member-stopped", "member-drained", "config-invalid")
+#: what a rule says if its clients suffer
+NO_ANSWER = re.compile(r"(?i)not served|no answer|not answer|serves no|get errors|cannot use|refuses writes|is down")
+#: Their texts say that, and the verdict needs no ``may_stop_clients`` of the rule -> why.
+NOT_NOW = {
+    **dict.fromkeys(
+        (
+            *("no-replica", "failover-off", "one-tomcat", "one-balancer", "balancers-without-vip"),
+            *("forced-stickiness", "address-without-link-monitor", "recovery-needs-all"),
+            *("seed-hosts-incomplete", "pacemaker link-down", "replica-smaller", "no-spare-balancer"),
+        ),
+        "only after a loss",
+    ),
+    **dict.fromkeys(("tomcat-not-answering", "worker-without-tomcat"), "mod_jk takes another; see no-worker-serves"),
+    **dict.fromkeys(("elasticsearch no-master", "elasticsearch member-not-ready"), "clients take another node"),
+    **dict.fromkeys(("balancer-not-answering", "host-not-set-up"), "see clients-at-stopped-balancer"),
+    "keepalived member-not-ready": "only after a loss",
+}
+#: In these examples, clients are served.
+HARMLESS_EXAMPLES = {
+    ("heartbeat", "member-not-ready"): "it is the standby",
+    ("keepalived", "strict-mode"): "only the file has it; see test_strict_mode.py",
+    ("tomcat", "idle-timeouts-differ"): "only single requests fail",
+    ("tomcat", "slow-page-fails-over"): "only single requests fail",
+}
 
 
 def build_scene(name: str, rule: str, directory: Path) -> Scene:
@@ -74,7 +100,7 @@ def run_verify(system: AnySystem, scene: Scene, **fields: Any) -> Verdict:
     return verify_cluster(system, cluster, scene.clients, is_strict=True)
 
 
-def run_checkup(system: AnySystem, scene: Scene) -> Report:
+def run_checkup(system: AnySystem, scene: Scene, accepted: Sequence[str] = ()) -> Report:
     states = {host: [state] for host, state in scene.cluster.states.items()}
     for host, others in scene.others.items():
         states[host] = [*states.get(host, ()), *others]
@@ -85,12 +111,15 @@ def run_checkup(system: AnySystem, scene: Scene) -> Report:
             "exports": {},
             "errors": {},
             "skipped": [],
+            "unsupported": [],
             "started_by": {},
             "not_checked": [],
         }
         for host, entries in states.items()
     }
-    return build_report(Estate({system.name: system}, surveys, {}, "ansible-playbook"))
+    return build_report(
+        Estate({system.name: system}, surveys, {}, "ansible-playbook", dict.fromkeys(surveys, accepted))
+    )
 
 
 def select(findings: list[Finding], rule: Rule[Any, Any]) -> list[Finding]:
@@ -145,6 +174,37 @@ def test_all_that_have_the_facts_name_the_rule(name: str, rule_name: str, tmp_pa
     # What stops a rolling change must not pass verify in silence.
     if any(state["problems"] for state in scene.cluster.states.values()):
         assert verdict.errors or any(finding.is_intended for finding in verdict.warnings)
+
+
+def test_each_rule_that_speaks_of_an_outage_says_whether_it_is_now() -> None:
+    undecided = [
+        (name, rule.name)
+        for (name, _rule_name), rule in RULES.items()
+        if NO_ANSWER.search(f"{rule.title} {rule.consequence}")
+        and rule.stake != "service"
+        and rule.may_stop_clients is None
+        and NOT_NOW.keys().isdisjoint((rule.name, f"{name} {rule.name}"))
+    ]
+    assert undecided == []
+
+
+@pytest.mark.parametrize(
+    ("name", "rule_name"), [key for key in CASES if RULES[key].stake == "service" or RULES[key].may_stop_clients]
+)
+def test_no_cluster_is_safe_beside_a_finding_that_may_stop_clients(name: str, rule_name: str, tmp_path: Path) -> None:
+    """All rules are accepted, which must not change the verdict."""
+    system = SYSTEMS[name]
+    report = run_checkup(system, build_scene(name, rule_name, tmp_path), [rule.name for rule in system.rules])
+    for entry in [entry for entry in report.findings if entry.rule == rule_name]:
+        (cluster,) = [cluster for cluster in report.clusters if cluster.name == entry.cluster]
+        if (name, rule_name) in HARMLESS_EXAMPLES:
+            assert cluster.verdict.may_fail
+            continue
+        assert cluster.verdict.state in ("down", "unknown")
+        assert cluster.verdict.may_fail == []
+        if RULES[name, rule_name].may_stop_clients is not False:
+            assert {"failing", "unknown"} & {member.state for member in cluster.members}
+            assert report.fails_on("high") == (cluster.verdict.state == "down")
 
 
 @pytest.mark.parametrize(("name", "rule_name"), [key for key in CASES if set(RULES[key].needs) <= {"files", "machine"}])

@@ -47,6 +47,7 @@ def build_estate(keys: dict[str, str], silent: Any = (), rules: Any = RULES, of_
             "states": {"x": [{**state, "is_serving": host == "a", **fields, **dict(of_b if host == "b" else ())}]},
             "errors": {},
             "skipped": [],
+            "unsupported": [],
             "started_by": {},
             "not_checked": [],
             "exports": {"x": [None]},
@@ -142,6 +143,29 @@ def test_the_report_begins_with_which_machine_may_fail(hosts: str, of_b: Any, si
     assert text.format_report(result, "").splitlines()[0].endswith(verdict.text)
     page = render_page(result)
     assert page.index(verdict.text) < page.index("<figure")
+
+
+def test_a_service_that_cannot_be_judged_is_not_called_serving_and_fails_a_run() -> None:
+    broken = dataclasses.replace(report.SILENT_HOST, name="broken", check=lambda facts: facts.members[9])
+    estate = build_estate({"a": "1", "b": "1"}, rules=[broken])
+    result = report.build_report(estate)
+    assert "NOT KNOWN" in text.format_report(result, "")
+    assert result.fails_on("high")
+    assert not report.build_report(dataclasses.replace(estate, accepted={"a": ["broken"]})).fails_on("high")
+
+
+def test_a_cluster_in_which_no_member_serves_is_not_safe() -> None:
+    (cluster,) = report.build_report(build_estate({"b": "1", "c": "1"})).clusters
+    assert (cluster.verdict.state, cluster.verdict.may_fail) == ("unknown", [])
+
+
+def test_software_that_is_not_supported_is_named_however_much_else_was_not_checked() -> None:
+    estate = build_estate({"a": "1", "b": "1"}, not_checked=list("123456"))
+    for entry in estate.surveys.values():
+        entry["unsupported"] = ["Redis Sentinel"]
+    result = report.build_report(estate)
+    assert "cannot judge Redis Sentinel on a, b" in text.format_report(result, "")
+    assert "cannot judge Redis Sentinel on a, b" in render_page(result)
 
 
 def test_the_picture_marks_the_member_whose_value_differs() -> None:

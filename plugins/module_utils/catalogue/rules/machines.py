@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from ...host.certificates import WARNING_DAYS
@@ -97,7 +98,9 @@ def _check_firewalls(facts: AnyFacts) -> Iterator[Outcome]:
         for port in member.ports:
             if closed := machine["closed_ports"].get(port):
                 text = f"{port} is closed after the next boot" if closed["is_at_boot"] else f"{port} is closed"
-                yield Finding(member.host, text, closed["source"], port, member.instance)
+                finding = Finding(member.host, text, closed["source"], port, member.instance)
+                # Clients use the TCP ports of Redis and Tomcat, too.
+                yield replace(finding, may_stop_clients=port.startswith("tcp/") and not closed["is_at_boot"])
             elif port in machine["unknown_ports"]:
                 yield NotChecked(f"the firewall decides on {port} by sources or sets", member.host, is_usual=True)
 
@@ -123,6 +126,7 @@ def _check_certificates(facts: AnyFacts) -> Iterator[Outcome]:
                     member.instance,
                     command=command,
                     level="medium",
+                    may_stop_clients=False,
                     remedy=member.renewal,
                 )
 

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Optional
 
 from ....catalogue.finding import Finding
@@ -27,6 +27,8 @@ _CODES = {
     "running-configs-differ": "files-differ",
     "address-conflict": "address-in-use",
 }
+#: With these, clients may not reach the holder.
+_OF_CLIENT_NETWORK = ("vip-link-dead", "ping-dead")
 #: A service that the cluster does not manage may need its VIP first. So no run waits for such a check.
 NEVER_PASSED = "check-never-passed"
 #: The peer itself names its check.
@@ -74,7 +76,8 @@ def judge_node(host: str, status: Status, expected: Expected) -> Iterator[Findin
     for problem in status.get("problems", ()):
         if problem["node"] not in expected.absent and problem["code"] not in _NOT_JUDGED:
             rule = _RULES.get(problem["code"], "member-not-ready")
-            yield Finding(host, problem["why"], subject=problem["group"], rule=rule)
+            finding = Finding(host, problem["why"], subject=problem["group"], rule=rule)
+            yield replace(finding, may_stop_clients=True) if problem["code"] in _OF_CLIENT_NETWORK else finding
 
 
 def _judge_group(host: str, status: Status, group: GroupStatus, expected: Expected) -> Iterator[Finding]:

@@ -268,6 +268,7 @@ RULES: Sequence[HeartbeatRule] = (
         remedy="See 'hbctl status' there",
         source=_SOURCE,
         is_transient=True,
+        may_stop_clients=True,
     ),
     Rule(
         "link-down",

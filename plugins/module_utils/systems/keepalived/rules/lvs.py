@@ -92,7 +92,8 @@ def _check_real_servers(facts: KeepalivedFacts) -> Iterator[Outcome]:
                 may_be_starting = server["starts_empty"] and service["is_loaded"] and "slow" not in facts.parts
                 level: Level = "medium" if service["serving"] or service["unknown"] or may_be_starting else "high"
                 subject = _name_subject(server["name"])
-                yield Finding(host, f"the virtual server {server['name']} {text}", subject=subject, level=level)
+                text = f"the virtual server {server['name']} {text}"
+                yield Finding(host, text, subject=subject, level=level, may_stop_clients=not service["serving"])
 
 
 def _check_answers(facts: KeepalivedFacts) -> Iterator[Outcome]:

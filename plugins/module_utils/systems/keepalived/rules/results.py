@@ -89,6 +89,7 @@ RULES: Sequence[KeepalivedRule] = (
         remedy=_TRY_IT,
         source="github.com/acassen/keepalived/issues/1420",
         is_transient=True,
+        may_stop_clients=True,
     ),
     Rule(
         "check-fails-everywhere",
@@ -102,6 +103,7 @@ RULES: Sequence[KeepalivedRule] = (
         remedy=_TRY_IT,
         source="github.com/acassen/keepalived/issues/1367",
         is_transient=True,
+        may_stop_clients=True,
     ),
     Rule(
         "check-fails-on-member",
@@ -114,6 +116,7 @@ RULES: Sequence[KeepalivedRule] = (
         remedy="Repair the service. If the check is meant to fail on some nodes, add this rule to ha_accept",
         source="github.com/acassen/keepalived/issues/1420",
         is_transient=True,
+        may_stop_clients=True,
     ),
     Rule(
         "notify-script-failed",

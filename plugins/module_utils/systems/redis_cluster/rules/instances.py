@@ -181,6 +181,7 @@ RULES: Sequence[Rule[Files, Runtime]] = (
         consequence="It refuses writes, or loses them at its next start",
         remedy="Read its log. Check free space, and the owner of its dir",
         source="Redis persistence manual",
+        may_stop_clients=True,
     ),
     Rule(
         "watcher-stopped",

@@ -189,13 +189,16 @@ def _check_blocked_writes(facts: RedisFacts) -> Iterator[Finding]:
     counts = {
         copy.name: len(shard.replicas) for shard in list_shards(facts) for copy in (shard.master, *shard.replicas)
     }
+    in_sync = {shard.master.name: len(shard.working_replicas) for shard in list_shards(facts)}
     for member, files in list_files(facts):
         needed = files["settings"]["min-replicas-to-write"]
         count = design["replicas"] if design else counts.get(member.label)
         if count is not None and needed.isdecimal() and int(needed) >= max(1, count):
             text = f"with min-replicas-to-write {needed} and {count} replica(s), writes fail after a failover"
             location = files["locations"]["min-replicas-to-write"]
-            yield Finding(member.host, text, location, member.instance, member.instance)
+            finding = Finding(member.host, text, location, member.instance, member.instance)
+            is_short = int(needed) > in_sync.get(member.label, count)
+            yield replace(finding, critical_hosts=[member.host], may_stop_clients=is_short)
 
 
 def _check_shard_memory(facts: RedisFacts) -> Iterator[Finding]:

@@ -178,6 +178,7 @@ RULES: Sequence[Rule[Files, Runtime]] = (
         remedy="Check its log, its password and the firewall",
         source="a request from another node",
         is_transient=True,
+        may_stop_clients=True,
     ),
     Rule(
         "bus-unreachable",
@@ -202,6 +203,7 @@ RULES: Sequence[Rule[Files, Runtime]] = (
         remedy="See redis-cli --cluster check. Take a backup before you let anything repair it",
         source="Redis Cluster tutorial",
         is_transient=True,
+        may_stop_clients=True,
     ),
     Rule(
         "node-id-copied",

@@ -229,6 +229,8 @@ RULES: Sequence[TomcatRule] = (
         remedy="Give each Tomcat its own jvmRoute, equal to the name or route of its worker",
         source=WORKERS_REFERENCE,
         refusal="always",
+        # Users get answers, and an application may need no session.
+        may_stop_clients=False,
     ),
     Rule(
         "ajp-mismatch",
@@ -308,6 +310,8 @@ RULES: Sequence[TomcatRule] = (
         remedy=f"Remove sticky_session=false, or copy the sessions before the answer. {COPY_IN_TIME.text}",
         advises=[COPY_IN_TIME],
         source=WORKERS_REFERENCE,
+        # Users get answers, and an application may need no session.
+        may_stop_clients=False,
     ),
     Rule(
         "reply-timeout-too-short",
@@ -341,5 +345,7 @@ RULES: Sequence[TomcatRule] = (
         consequence="Requests fail or wait after quiet hours",
         remedy="Give connection_pool_timeout (s) and connectionTimeout (ms) the same time",
         source=TIMEOUTS_HOW_TO,
+        # Only single requests fail.
+        may_stop_clients=False,
     ),
 )

@@ -230,6 +230,8 @@ RULES: Sequence[TomcatRule] = (
         remedy="Compare jvmRoute with the route of the worker, and the name of the cookie with session_cookie",
         source=_REQUEST,
         is_transient=True,
+        # Users get answers, and an application may need no session.
+        may_stop_clients=False,
     ),
     Rule(
         "session-not-replicated",

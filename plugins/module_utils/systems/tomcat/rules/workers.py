@@ -247,6 +247,8 @@ RULES: Sequence[TomcatRule] = (
         consequence="It runs again at the other Tomcats, or puts healthy ones out",
         remedy="Set recovery_options=3 and max_reply_timeouts=100, or remove reply_timeout",
         source=TIMEOUTS_HOW_TO,
+        # Only single requests fail.
+        may_stop_clients=False,
     ),
     Rule(
         "forced-stickiness",
