@@ -100,7 +100,7 @@ def test_a_vip_that_drops_packets_is_an_outage_and_sentinel_is_named(estate: Est
     if estate.system != "keepalived":
         pytest.skip("only keepalived has vrrp_strict")
     estate.run_script("strict.sh")
-    assert "drops the packets for nginx (tcp/80)" in run_checkup(estate, ["high"])["strict-mode"]
+    assert re.search("web1 .*drops the packets for .*nginx", run_checkup(estate, ["high"])["strict-mode"])
     report = json.loads((estate.directory / "checkup" / "report.json").read_text(encoding="utf-8"))
     (cluster,) = report["clusters"]
     assert (cluster["verdict"]["state"], cluster["members"][0]["state"]) == ("down", "failing")

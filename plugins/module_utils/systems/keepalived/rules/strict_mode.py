@@ -32,8 +32,8 @@ def _locate_settings(files: Files) -> dict[str, str]:
     locations = {}
     for router in files["routers"]:
         if router["drops_packets"]:
-            own = router["locations"].get("no_accept") or router["locations"].get("strict_mode")
-            locations[router["name"]] = own or files["global_keywords"].get("vrrp_strict", "")
+            location = router["locations"].get("no_accept") or router["locations"].get("strict_mode")
+            locations[router["name"]] = location or files["global_keywords"].get("vrrp_strict", "")
     return locations
 
 
@@ -71,7 +71,7 @@ def _judge_backup(facts: KeepalivedFacts, state: State, name: str, finding: Find
         return replace(finding, may_stop_clients=False)
     return replace(
         finding,
-        text=f"after a failover, {name} drops the packets for {services[0]}",
+        text=f"after a failover, {name} drops the packets for {', '.join(dict.fromkeys(services))}",
         # If the master serves with the same setting, something removes the rule, and may do so here, too.
         level=None if is_master_alike else "high",
         stake="failover",
