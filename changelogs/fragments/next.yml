@@ -42,6 +42,9 @@ bugfixes:
   - drill, verify - MariaDB and MySQL are asked by a login that cannot get the client blocked.
   - tomcat - before a planned stop, a Tomcat sends the session values again that were changed without ``setAttribute``.
   - mod_jk - ``mod_jk_max_request_workers`` sets the number of Apache's workers.
+  - checkup - the verdict called a cluster safe beside findings with which clients may get no answer, and listed such members as serving.
+  - keepalived - ``strict-mode`` is ``high`` if the packets for a service are dropped, now or after a failover. It also knows ``no_accept``.
+  - checkup - it names the failover software that it cannot judge, such as Redis Sentinel, Patroni and Galera.
   - >-
     pacemaker - on Debian, ``fence_ipmilan`` could not fence, because nothing installed ``ipmitool``. The role now installs the programs that your fence
     agents run, such as ``ipmitool``, ``snmp`` and ``sg3-utils``.
@@ -84,6 +87,8 @@ breaking_changes:
     The first run restarts the Tomcats one at a time. In that run, session values that were changed without ``setAttribute`` are still lost.
   - >-
     redis_cluster - ``redis_cluster_require_full_coverage`` is now ``false``, so that the loss of one shard does not stop the others. The next run sets it without a restart.
+  - checkup - with ``checkup_fail_on``, an outage fails the run even if ``ha_accept`` names it. So does a service that cannot be checked, unless
+    ``ha_accept`` names the rule. In ``report.json``, the ``state`` of a member can also be ``failing`` or ``unknown``.
   - >-
     A play that has the role of a system without ``steadfast.ha.node`` now gets the ports, kernel settings, names, clock, watchdog and SELinux settings of
     that system, and those that your ``node_*`` variables ask for. Run it with ``--check --diff`` first. To keep the firewall yours, set
