@@ -48,7 +48,7 @@ LANDMARKS = {
 #: The own files of the settings and chores, which have no footprint. The last one has the record for the uninstall.
 _SHARED_PATHS = (
     "/etc/steadfast",
-    "/etc/sysctl.d/99-z-steadfast-node.conf",
+    "/etc/sysctl.d/zz-steadfast-node.conf",
     "/etc/systemd/system/nftables.service.d/steadfast-firewall.conf",
     "/usr/local/lib/steadfast",
     "/var/lib/steadfast-uninstall",

@@ -52,8 +52,10 @@ CHRONY = {"Debian": ("chrony.service", "/etc/chrony/chrony.conf"), "RedHat": ("c
 #: On Debian their packages have these names too, and apt removes them for chrony.
 OTHER_DAEMONS = ("systemd-timesyncd.service", "ntpsec.service", "ntp.service", "ntpd.service", "openntpd.service")
 
-#: read after 99-sysctl.conf, so that a boot ends with the same values as a run
-SYSCTL = "/etc/sysctl.d/99-z-steadfast-node.conf"
+#: read after 99-sysctl.conf and a package's elasticsearch.conf, so that a boot ends with the same values as a run
+SYSCTL = "/etc/sysctl.d/zz-steadfast-node.conf"
+#: its name up to version 2.0.0
+FORMER_SYSCTL = "/etc/sysctl.d/99-z-steadfast-node.conf"
 WATCHDOG_UNIT = "steadfast-watchdog.service"
 WATCHDOG = f"/etc/systemd/system/{WATCHDOG_UNIT}"
 

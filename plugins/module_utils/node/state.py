@@ -39,7 +39,7 @@ _FILES_AND_UNITS: dict[str, tuple[Iterable[str], Iterable[str]]] = {
     "ssh": ([layout.KEY, layout.HOST_KEY, layout.AUTHORIZED, layout.KNOWN_HOSTS], []),
     "network": ([pattern for patterns in layout.PATTERNS.values() for pattern in patterns], layout.UNITS.values()),
     "time": (dict(layout.CHRONY.values()).values(), [*dict(layout.CHRONY.values()), *layout.OTHER_DAEMONS]),
-    "sysctl": ([layout.SYSCTL], []),
+    "sysctl": ([layout.SYSCTL, layout.FORMER_SYSCTL], []),
     "watchdog": ([layout.WATCHDOG], [layout.WATCHDOG_UNIT]),
     "updates": ([layout.APT, *map(layout.DROP_IN.format, _TIMERS)], _TIMERS),
     "iscsi": ([layout.INITIATOR], []),

@@ -209,6 +209,21 @@ def test_our_disk_stays_ours_with_data_on_it(state: dict[str, Any]) -> None:
         make_plan(state, accept=EVERY_GATE)
 
 
+def test_kernel_settings_are_read_after_those_of_packages_and_move_there_with_a_change(state: dict[str, Any]) -> None:
+    needs = {"elasticsearch": {"sysctl": {"vm.max_map_count": 1}}}
+    simulate_run(state, needs=needs)
+    [path] = [path for path in state["files"] if path.startswith("/etc/sysctl.d/")]
+    assert path.removeprefix("/etc/sysctl.d/") > max("99-sysctl.conf", "elasticsearch.conf", "protect-links.conf")
+    former_path = "/etc/sysctl.d/99-z-steadfast-node.conf"
+    state["files"][former_path] = state["files"].pop(path)
+    state["sysctl"]["vm.max_map_count"] = "1"
+    assert simulate_run(state, needs=needs) == {}
+    # The file of the package has won at a boot.
+    state["sysctl"]["vm.max_map_count"] = "262144"
+    simulate_run(state, needs=needs)
+    assert {path, former_path} & set(state["files"]) == {path}
+
+
 def test_the_play_of_one_system_keeps_what_another_needs(state: dict[str, Any]) -> None:
     simulate_run(state, needs={"elasticsearch": {"sysctl": {"vm.max_map_count": 1}}})
     state["sysctl"]["vm.max_map_count"] = "1"

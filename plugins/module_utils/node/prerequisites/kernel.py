@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from ...pipeline.errors import ValidationError
 from ..blocks import format_own_file
 from ..change import Change, check_running, get_before
-from ..layout import DAEMON_RELOAD, MAY_FAIL, SYSCTL, WATCHDOG, WATCHDOG_UNIT
+from ..layout import DAEMON_RELOAD, FORMER_SYSCTL, MAY_FAIL, SYSCTL, WATCHDOG, WATCHDOG_UNIT
 from ..types import State, WatchdogWanted
 
 
@@ -21,10 +21,13 @@ def plan_sysctl(wanted: Mapping[str, str], state: State) -> Change:
         raise ValidationError(f"this kernel has no {', '.join(unknown)}. Correct node_sysctl or that of the system")
     before = {**{name: now[name] for name in wanted}, **get_before(state).get("sysctl", {})}
     differing = {name: value for name, value in {**before, **wanted}.items() if now.get(name, value) != value}
+    text = format_own_file([f"{name} = {value}" for name, value in sorted(wanted.items())])
+    # An update of the collection alone changes no node.
+    keeps_former_file = not differing and state["files"].get(FORMER_SYSCTL) == text
     return Change(
         "set kernel settings" if wanted else "restore kernel settings",
         [f"{name} is {now[name]}, not {value}" for name, value in differing.items()],
-        files={SYSCTL: format_own_file([f"{name} = {value}" for name, value in sorted(wanted.items())])},
+        files={FORMER_SYSCTL: text} if keeps_former_file else {SYSCTL: text, FORMER_SYSCTL: ""},
         commands=[["sysctl", "--write", f"{name}={value}"] for name, value in differing.items()],
         before={name: before[name] for name in wanted},
     )
