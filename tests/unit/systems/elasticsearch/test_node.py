@@ -226,3 +226,11 @@ def test_a_run_warns_of_a_users_certificate_that_expires_soon(
     config["certificates"] = [{"dest": path, "sum": ""}] if is_own else []
     warnings = validate.validate_config(machine.read_node(), config)["warnings"]
     assert [warning.startswith(f"{path} has expired, or expires") for warning in warnings] == [True] * count
+
+
+def test_the_files_that_the_tools_for_users_need_are_created_and_never_replaced(machine: FakeMachine) -> None:
+    config_dir = Path(machine.read_node().config_dir)
+    assert (config_dir / "users_roles").read_text() == ""
+    (config_dir / "users").write_text("rescue:hash")
+    machine.apply_change(**BASE_VARIABLES, heap="1g")
+    assert (config_dir / "users").read_text() == "rescue:hash"

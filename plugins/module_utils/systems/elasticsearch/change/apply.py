@@ -25,6 +25,7 @@ from ....pipeline.rendered_files import format_location
 from ....uninstall.record import forbid_return, list_running, record_predecessors
 from ..config import settings
 from ..config.checksum import check_checksum
+from ..config.entries import USER_FILES
 from ..config.service import EXTRACTED_CA, PACKAGE_HOME, ROLE_MARK, Service
 from ..read import by_hand, state
 from ..read.identity import read_identities
@@ -230,6 +231,7 @@ def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) ->
     # what plugins have brought, and what a previous directory of the configuration had
     _set_permissions(node.service, config_dir)
     copy_tree(f"{staging}/config", config_dir)
+    files.update({path: b"" for name in USER_FILES if not os.path.lexists(path := f"{config_dir}/{name}")})
     os.makedirs(node.service.runtime_dir, exist_ok=True)
     Path(node.service.arguments_file).write_text(f"ELASTICSEARCH_FORMING={arguments}\n", encoding="utf-8")
     _replace_files(node, config, files, staging, data_dirs)

@@ -31,6 +31,8 @@ _JVM_LOGS = ("gc.log", "gc.log.[0-9]*", "hs_err_pid*.log", "java_pid*.hprof")
 _LOG_KINDS = ("", "_server", "_deprecation", "_audit", "_access", "_index_*_slowlog", "_esql_querylog", "_querylog")
 _LOG_ENDS = (".log", ".json", "-[0-9]*.log*", "-[0-9]*.json*")
 _SNAPSHOTS = ("index-[0-9]*", "index.latest", "indices", "meta-*.dat", "snap-*.dat", "tests-*")
+#: The vendor's tools elasticsearch-reset-password and elasticsearch-users refuse to run without these.
+USER_FILES = ("users", "users_roles")
 #: in the directory of the configuration: what the role writes, and what else a package brings
 CONFIG_FILES = (
     "elasticsearch.yml",
@@ -38,6 +40,7 @@ CONFIG_FILES = (
     "log4j2.properties",
     "jvm.options.d/steadfast.options",
     EXTRACTED_CA,
+    *USER_FILES,
 )
 PACKAGE_FILES = (".elasticsearch.keystore.initial_md5sum", "*.dpkg-dist", "*.rpmnew")
 #: what the server reads there, whoever has written it
