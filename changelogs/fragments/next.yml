@@ -58,6 +58,10 @@ bugfixes:
   - checkup - reading the firewall no longer loads a kernel module of the legacy iptables.
   - checkup - two clusters could get the same name in the report.
   - elasticsearch - verify and the verbs take ``elasticsearch_service_user`` and ``elasticsearch_config_dir`` without ``elasticsearch_install=archive``.
+  - elasticsearch - ``elasticsearch-reset-password`` and ``elasticsearch-users`` did not run on a node from an archive. Its next change repairs that.
+  - >-
+    node - at a boot, the file of a package such as Elasticsearch could overrule our kernel settings. With their next change, these move to
+    ``/etc/sysctl.d/zz-steadfast-node.conf``.
   - heartbeat - the time that a busy machine needs to start a check no longer counts against its timeout. A check that has not started kills no service.
   - keepalived - plan and check-up read single quotes and escapes in the line of a script as keepalived does.
   - The refusal of a script that another user can change names that script, and the easy ways first. Give the check another user, or copy the script.
@@ -84,6 +88,11 @@ breaking_changes:
     The modules ``cluster_health`` and ``cluster_state`` are internal now. Use ``SYSTEM_info``, or ``tasks_from: verify``. Do not rely on their options and
     results ``absent``, ``baseline``, ``expected``, ``last``, ``msg``, ``notes``, ``parts``, ``problems``, ``state``, ``strict``, ``verdict`` and ``wait``.
   - The internal module ``cluster_lock_check`` is now a part of ``cluster_lock``.
+  - >-
+    elasticsearch - ``elasticsearch_node_roles`` is no longer set by default. A new cluster gets all default roles of its server, also ``ml``,
+    ``remote_cluster_client`` and ``transform``. A running one keeps its roles, also if you remove the variable. For the former default, or if your
+    own tasks read the variable, set it to ``[master, data, ingest]``.
+  - elasticsearch - a template or security role with a built-in name is refused, such as the index template ``logs`` of the former example. Rename it.
   - cluster - the role no longer takes ``cluster_system`` and ``cluster_tasks``. Use the role of the system.
   - >-
     keepalived, pacemaker - the programs ``steadfast-run``, ``steadfast-check``, ``steadfast-arp-check``, ``steadfast-firewall-check``, ``check``,

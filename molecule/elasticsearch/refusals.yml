@@ -22,7 +22,7 @@
         elasticsearch_heap: "{{ case.heap | default('384m') }}"
         elasticsearch_http_port: "{{ case.http_port | default(9200) }}"
         elasticsearch_config: "{{ case.config | default({}) }}"
-        elasticsearch_node_roles: "{{ case.roles | default(['master', 'data', 'ingest']) }}"
+        elasticsearch_node_roles: "{{ case.roles | default(none) }}"
         elasticsearch_source: "{{ scenario_source | combine(case.source | default({})) }}"
         elasticsearch_version: "{{ case.version | default(scenario_archive.version) }}"
         elasticsearch_cluster_name: "{{ case.name | default('imooc-es-cluster') }}"

@@ -9,7 +9,7 @@
       ansible.builtin.include_tasks: ../lab/tasks/step.yml
       loop_control: {loop_var: step, label: "{{ step.name }}"}
       vars:
-        elasticsearch_node_roles: "{{ step.roles | default(['master', 'data', 'ingest']) }}"
+        elasticsearch_node_roles: "{{ step.roles | default(none) }}"
         elasticsearch_data_dir: "{{ '/srv/shared/' ~ inventory_hostname if step.moves_data | default(false) else '/var/lib/elasticsearch' }}"
       loop:
         - name: Write a document that has no replica

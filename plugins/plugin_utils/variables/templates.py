@@ -75,11 +75,12 @@ class Renderer:
         # Includes are searched beside the template, in the role, and among the templates that all roles share.
         search_path = [str(ROLES / template.role), *self._search_path, str(ROLES / "cluster")]
         lookup = lookup_loader.get("ansible.builtin.template", loader=self._loader, templar=self._templar)
+        defaults = {key: value for key, value in template.former_defaults.items() if self._variables.get(key) is None}
         try:
             [output] = lookup.run(
                 [source],
                 variables=_SharedVariables(self._variables, ansible_search_path=search_path),
-                template_vars={"computed": mark_as_data(computed)},
+                template_vars={**defaults, "computed": mark_as_data(computed)},
                 **({"convert_data": False} if TRUSTS_ALL_STRINGS else {}),
             )
             # A template without output gives None or a line break, depending on the version of Ansible.

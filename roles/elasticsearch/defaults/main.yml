@@ -9,7 +9,7 @@ elasticsearch_absent_members: []
 elasticsearch_leaving: []
 elasticsearch_cluster_name: steadfast
 elasticsearch_node_name: "{{ inventory_hostname }}"
-elasticsearch_node_roles: [master, data, ingest]
+elasticsearch_node_roles: null
 elasticsearch_zone: ""
 elasticsearch_wipe_data: ""
 

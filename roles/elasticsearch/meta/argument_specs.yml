@@ -52,14 +52,11 @@ argument_specs:
         description: C(node.name), another one on each node.
       elasticsearch_node_roles:
         type: list
-        default:
-          - master
-          - data
-          - ingest
         elements: str
         description:
           - 'What the node is: V(master), V(data), V(ingest), V(voting_only), V(ml), V(transform), V(remote_cluster_client), or a data tier such
             as V(data_hot). An empty list is a node that only coordinates.'
+          - If it is not set, a new cluster gets all default roles of its server, and a running one keeps its roles.
           - Before version 7.9 the role writes C(node.master), C(node.data) and C(node.ingest) instead.
       elasticsearch_zone:
         type: str

@@ -18,7 +18,7 @@ elasticsearch_repository_paths: [/srv/shared/snapshots]
 elasticsearch_component_templates:
   compact: {template: {settings: {codec: best_compression}}}
 elasticsearch_index_templates:
-  logs: {index_patterns: ["logs-*"], composed_of: [compact], template: {settings: {number_of_shards: 3, number_of_replicas: 1}}}
+  scenario: {index_patterns: ["logs-*"], composed_of: [compact], template: {settings: {number_of_shards: 3, number_of_replicas: 1}}}
 elasticsearch_snapshot_repositories:
   disk: {type: fs, settings: {location: /srv/shared/snapshots}}
 

@@ -5,8 +5,8 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
 from typing import Generic, Protocol, TypedDict, TypeVar
 
 from ...host.secret_lines import format_secret_mark, mask_after_keywords
@@ -34,6 +34,8 @@ class Template(Generic[ComputedT]):
     #: Whether the rules read the rendered text. If not, a user's template gets the warning "not checked",
     #: unless it is a unit, which systemd tests.
     is_parsed: bool = True
+    #: Variable whose default has become null -> its former default. Users' copies of the former template print it.
+    former_defaults: Mapping[str, object] = field(default_factory=dict, hash=False)
 
 
 class Render(Protocol):

@@ -22,14 +22,12 @@ Settings = dict[str, Union[str, list[str]]]
 
 
 class Source(TypedDict, total=False):
-    """A file that a node needs: the program, or a plugin."""
+    """A file that a node needs: the program, or a plugin. ``file`` is on the controller, ``dest`` on the node."""
 
     name: str
     url: str
-    #: on the controller
     file: str
     checksum: str
-    #: on the node
     dest: str
 
 
@@ -74,7 +72,8 @@ class Params(CommonParams, ServiceOptions):
     leaving: list[str]
     cluster_name: str
     node_name: str
-    node_roles: list[str]
+    #: None if the variable is not set
+    node_roles: Optional[list[str]]
     zone: str
     wipe_data: str
     install: str
@@ -348,6 +347,8 @@ class State(NodeState):
 class ConfigValues(TypedDict):
     """``computed`` of elasticsearch.yml.j2."""
 
+    #: ``elasticsearch_node_roles``, or else the roles that the cluster has; none for the default of the server
+    node_roles: Optional[list[str]]
     #: ``elasticsearch_address``, with a word such as ``_eth0_`` replaced by the address
     address: str
     #: ``elasticsearch_transport_address``, in the same way

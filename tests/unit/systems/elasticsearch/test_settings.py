@@ -34,7 +34,7 @@ def make_new_cluster(**variables: Any) -> FakeCluster:
 
 @pytest.mark.parametrize("version", VERSIONS)
 def test_each_version_gets_its_own_setting_names(version: str) -> None:
-    cluster = make_new_cluster(version=version, config={"node.attr.rack": "a: b #c"})
+    cluster = make_new_cluster(version=version, config={"node.attr.rack": "a: b #c"}, node_roles=["master", "data"])
     rendered_settings = cluster.render_settings()
     assert "cluster.initial_master_nodes" not in rendered_settings
     assert rendered_settings["node.attr.rack"] == "a: b #c"
@@ -43,7 +43,7 @@ def test_each_version_gets_its_own_setting_names(version: str) -> None:
     if is_early:
         assert (rendered_settings["node.master"], rendered_settings["transport.tcp.port"]) == (True, 9300)
     else:
-        assert rendered_settings["node.roles"] == ["master", "data", "ingest"]
+        assert rendered_settings["node.roles"] == ["master", "data"]
     assert (
         'Environment="ES_JAVA_OPTS=-Xms4096m -Xmx4096m -XX:+ExitOnOutOfMemoryError"' in cluster.render_file(".service")
     ) == is_early

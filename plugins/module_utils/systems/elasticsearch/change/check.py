@@ -12,6 +12,7 @@ from ....pipeline.errors import group_by_message, raise_errors
 from ....pipeline.rendered_files import format_location
 from ..config import heap
 from ..config.addresses import is_master_eligible
+from ..config.built_in import STACK_TEMPLATES, check_names
 from ..config.files import has_security
 from ..config.schema import check_roles, parse_version, to_list
 from ..config.service import Service
@@ -41,6 +42,7 @@ def check_configs(cluster: ElasticsearchCluster) -> list[str]:
             *check_unit(config),
             *check_firewall(config, cluster.params[host]["open_ports"]),
             *check_upgrade(config, cluster.states[host]),
+            *check_objects(config, cluster.states[host]),
             *check_foreign(cluster.params[host], cluster.states[host]),
         ]
         for host, config in cluster.configs.items()
@@ -142,6 +144,12 @@ def check_upgrade(config: Config, state: State) -> list[str]:
     """Return why a node cannot get the new version."""
     errors = check_upgrade_path(config["version"], state["version"]) if state["master"] else []
     return errors or check_old_indices(config["version"], state["index_versions"])
+
+
+def check_objects(config: Config, state: State) -> list[str]:
+    """Return an error for each declared object that the server would replace or refuse."""
+    settings = {**config["settings"], **state["cluster_settings"]}
+    return check_names(config["objects"], parse_version(config["version"]), settings.get(STACK_TEMPLATES) != "false")
 
 
 def is_secured(config: Config) -> bool:

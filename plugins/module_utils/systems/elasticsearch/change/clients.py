@@ -8,7 +8,15 @@ from collections.abc import Sequence
 
 from ....pipeline.errors import shorten_reasons
 from ..config.schema import to_list
-from ..config.settings import FOR_CLIENTS, HTTP_TLS, SECURITY, get_first_setting, get_http_port, get_roles
+from ..config.settings import (
+    FOR_CLIENTS,
+    HTTP_TLS,
+    SECURITY,
+    get_first_setting,
+    get_http_port,
+    get_roles,
+    has_default_roles,
+)
 from ..types import ElasticsearchCluster, Settings
 
 #: The first of these that is set decides where HTTP listens.
@@ -62,6 +70,11 @@ def describe_object_effects(differences: Sequence[str]) -> str:
     return "; ".join(effects) or "nothing"
 
 
+def _list_all_roles(settings: Settings) -> list[str]:
+    further_roles = ["ml", "remote_cluster_client", "transform"] if has_default_roles(settings) else []
+    return get_roles(settings) + further_roles
+
+
 def list_client_changes(old: Settings, new: Settings) -> list[str]:
     """Return what clients have to do differently when a node runs with ``new`` in place of ``old``."""
     changes = []
@@ -74,7 +87,9 @@ def list_client_changes(old: Settings, new: Settings) -> list[str]:
         changes.append(f"they have to use {'https' if new.get(HTTP_TLS) == 'true' else 'http'}")
     if old.get(SECURITY) != "true" and new.get(SECURITY) == "true":
         changes.append("they need a password")
-    if roles := [role for role in get_roles(old) if role not in (*get_roles(new), "master", "voting_only")]:
+    kept_roles = (*_list_all_roles(new), "master", "voting_only")
+    # A node that has not been set up loses nothing.
+    if old and (roles := [role for role in _list_all_roles(old) if role not in kept_roles]):
         changes.append(f"it no longer has the role {', '.join(roles)}")
     if paths := [path for path in to_list(old.get("path.repo")) if path not in to_list(new.get("path.repo"))]:
         changes.append(f"snapshots in {', '.join(paths)} fail")

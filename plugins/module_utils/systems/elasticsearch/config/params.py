@@ -54,7 +54,8 @@ def parse_params(host_input: HostInput) -> Params:
     raise_errors(errors)
     size, options = heap.split_heap(variables["heap"], variables["jvm_options"])
     open_ports = _list_open_ports(variables["firewall_openings"]) if variables.get("node_manage_firewall") else None
-    derived = {"objects": list_objects(variables), "open_ports": open_ports}
+    node_roles = None if host_input.variables["node_roles"] is None else variables["node_roles"]
+    derived = {"objects": list_objects(variables), "open_ports": open_ports, "node_roles": node_roles}
     tools = variables["__elasticsearch_distribution"]["tool_packages"][variables["install"]]
     return select_keys(Params, {**variables, **derived, "heap": size, "jvm_options": options, "tool_packages": tools})
 

@@ -33,6 +33,7 @@ from .parser import parse_config, parse_jvm_options
 from .schema import parse_version, to_list
 from .service import PACKAGE_HOME, Service
 from .settings import (
+    BASIC_ROLES,
     READ_ON_NODE,
     SECURITY,
     TRANSPORT_HOSTS,
@@ -46,7 +47,13 @@ _REQUIRED = ("cluster.name", "node.name", "path.data", "path.logs")
 #: The plan depends on these, so it has to know their values.
 _LITERAL = (*_REQUIRED, *READ_ON_NODE, *TRANSPORT_HOSTS, "path.repo", "discovery.type", SECURITY)
 
-CONFIG = Template("elasticsearch", "elasticsearch.yml.j2", ConfigValues, "elasticsearch_config_template")
+CONFIG = Template(
+    "elasticsearch",
+    "elasticsearch.yml.j2",
+    ConfigValues,
+    "elasticsearch_config_template",
+    former_defaults={"elasticsearch_node_roles": list(BASIC_ROLES)},
+)
 JVM_OPTIONS = Template("elasticsearch", "steadfast.options.j2", JvmValues, "elasticsearch_jvm_options_template")
 UNIT = Template("elasticsearch", "elasticsearch.service.j2", UnitValues, "elasticsearch_unit_template", is_parsed=False)
 TEMPLATES = (CONFIG, JVM_OPTIONS, UNIT)

@@ -77,6 +77,8 @@ def parse_version(text: str) -> Version:
     major, minor, patch = (int(part) for part in parts)
     if not 7 <= major <= 9:
         advice = "Upgrade an older cluster to 7.17 by hand first" if major < 7 else "Update the collection"
+        if major <= 3:
+            advice = "It does not build OpenSearch"
         raise ValidationError(f"elasticsearch_version is {text}: this role knows the versions 7 to 9. {advice}")
     return major, minor, patch
 

@@ -39,6 +39,8 @@ FOR_CLIENTS = (
 )
 #: The settings by which the modules find the node and its data.
 READ_ON_NODE = (*SHARED, *HTTP_HOSTS, *TRANSPORT_PORTS, HTTP_TLS, HTTP_CA, "http.port", "path.data", "node.roles")
+#: The default roles that plan and rules look at. Version 2.0.0 of the collection gave a node only these.
+BASIC_ROLES = ("master", "data", "ingest")
 _MILLISECONDS = {"ms": 1, "s": 1000, "m": 60000}
 
 
@@ -59,11 +61,16 @@ def get_transport_port(settings: Settings) -> int:
     return int(match.group()) if match else 9300
 
 
+def has_default_roles(settings: Settings) -> bool:
+    """Return whether a file leaves the roles to the server."""
+    return "node.roles" not in settings and not any(f"node.{role}" in settings for role in BASIC_ROLES)
+
+
 def get_roles(settings: Settings) -> list[str]:
-    """Return node.roles. Without it, a node has each role that the older settings do not turn off."""
+    """Return node.roles. Without it, a node has each basic role that the older settings do not turn off."""
     if "node.roles" in settings:
         return to_list(settings["node.roles"])
-    return [role for role in ("master", "data", "ingest") if settings.get(f"node.{role}") != "false"]
+    return [role for role in BASIC_ROLES if settings.get(f"node.{role}") != "false"]
 
 
 def compute_fault_detection_ms(settings: Settings) -> int:

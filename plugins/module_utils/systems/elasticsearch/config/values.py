@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import os
+from typing import Optional
 
 from ....host.files import hash_file
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
@@ -24,6 +25,7 @@ from .declared import VARIABLES
 from .heap import MIB, compute_heap_bytes
 from .params import check_installation
 from .schema import to_list
+from .settings import BASIC_ROLES, get_roles, has_default_roles
 
 #: Variables that are about the whole cluster. The rules compare the settings of elasticsearch.yml.
 SHARED_VARIABLES = ("ca_dir", "leaving")
@@ -34,17 +36,15 @@ def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
     if not cluster.request.verb:
         raise_errors(group_by_message({host: check_installation(params) for host, params in cluster.params.items()}))
     members = [
-        _describe_present_member(cluster.params[host], cluster.states[host])
-        if host in cluster.params
-        else _describe_absent_member(cluster, host)
+        _describe_present_member(cluster, host) if host in cluster.params else _describe_absent_member(cluster, host)
         for host in cluster.members
     ]
     absent = [member for member in members if member["host"] not in cluster.params]
     values = {}
     errors = {}
-    for host, params in cluster.params.items():
+    for host in cluster.params:
         try:
-            values[host] = _compute_host_values(params, cluster.states[host], members, absent)
+            values[host] = _compute_host_values(cluster, host, members, absent)
         except ValidationError as error:
             errors[host] = error.messages
     raise_errors(_check_shared_variables(cluster) + group_by_message(errors) + _check_local_files(cluster))
@@ -53,13 +53,39 @@ def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
     return values
 
 
-def _describe_present_member(params: Params, state: State) -> Member:
+def _choose_roles(cluster: ElasticsearchCluster, host: str) -> Optional[list[str]]:
+    """Return the roles to write into the file of a node, or None for the default of the server.
+
+    Without the variable, a node keeps its roles. A new one brings no other roles into a cluster that runs.
+    """
+    if (roles := cluster.params[host]["node_roles"]) is not None:
+        return roles
+    existing = {
+        name: state["settings"]
+        for name, state in cluster.states.items()
+        if state["settings"] and (state["joined"] or state["data"])
+    }
+    if host in existing:
+        return None if has_default_roles(existing[host]) else get_roles(existing[host])
+    if existing and not any(map(has_default_roles, existing.values())):
+        return list(BASIC_ROLES)
+    return None
+
+
+def list_roles(cluster: ElasticsearchCluster, host: str) -> list[str]:
+    """Return the roles of a member that is in this run; of the server's default, the basic ones."""
+    roles = _choose_roles(cluster, host)
+    return list(BASIC_ROLES) if roles is None else roles
+
+
+def _describe_present_member(cluster: ElasticsearchCluster, host: str) -> Member:
     """Return name, roles, transport address and zone of a member that is in this run."""
-    address = resolve_address(params["host"], "transport_address", params["transport_address"], state)
+    params = cluster.params[host]
+    address = resolve_address(host, "transport_address", params["transport_address"], cluster.states[host])
     return {
-        "host": params["host"],
+        "host": host,
         "name": params["node_name"],
-        "roles": params["node_roles"],
+        "roles": list_roles(cluster, host),
         "transport": format_transport(address, params["transport_port"]),
         "zone": params["zone"],
     }
@@ -74,18 +100,22 @@ def _describe_absent_member(cluster: ElasticsearchCluster, host: str) -> Member:
         raise ValidationError(
             f"{host} is absent, so its address cannot be read. Set its elasticsearch_address to that address"
         )
+    roles = variables.get("node_roles", shared["node_roles"])
     return {
         "host": host,
         "name": str(variables.get("node_name", host)),
-        "roles": to_list(variables.get("node_roles", shared["node_roles"])),
+        "roles": to_list(BASIC_ROLES if roles is None else roles),
         "transport": format_transport(address, int(variables.get("transport_port", shared["transport_port"]))),
         "zone": str(variables.get("zone", "")),
     }
 
 
-def _compute_host_values(params: Params, state: State, members: list[Member], absent: list[Member]) -> Values:
+def _compute_host_values(
+    cluster: ElasticsearchCluster, host: str, members: list[Member], absent: list[Member]
+) -> Values:
     """Return the addresses, seed hosts, heap and certificates of one host. Raises ValidationError."""
-    host = params["host"]
+    params = cluster.params[host]
+    state = cluster.states[host]
     ca_dir = params["ca_dir"]
     memory = state["memory"]
     raise_errors(check_foreign(params, state))
@@ -103,6 +133,7 @@ def _compute_host_values(params: Params, state: State, members: list[Member], ab
     machines = [member["transport"].rpartition(":")[0] for member in members if is_data_node(member)]
     return {
         "config": {
+            "node_roles": _choose_roles(cluster, host),
             "address": address,
             "transport_address": transport_address,
             "bind": bind,

@@ -13,6 +13,7 @@ from ..change.gates import check_connections, select_checks, warn_of_unchecked_r
 from ..change.plan import describe_restart_effect
 from ..config.schema import to_list
 from ..config.settings import ALLOCATION, EXCLUDED, LIMIT
+from ..config.values import list_roles
 from ..read.members import list_served
 from ..rules.node import check_joined, check_stop, is_needed_for_quorum, list_excluded
 from ..rules.shards import MOVING
@@ -46,7 +47,7 @@ def plan_drain(cluster: ElasticsearchCluster) -> Plan:
     view = cluster.states[master]
     name = _get_member_name(cluster, master)
     others = [other for other in view["members"] if other != name and other not in list_excluded(view)]
-    roles = {cluster.states[other]["name"]: params["node_roles"] for other, params in cluster.params.items()}
+    roles = {cluster.states[other]["name"]: list_roles(cluster, other) for other in cluster.params}
     is_voter = name in view["eligible"]
     errors = check_connections(cluster.states)
     advice = "Start or undrain another node first"
@@ -91,7 +92,7 @@ def plan_move(cluster: ElasticsearchCluster) -> Plan:
     outcome = f"{host} is the elected master."
     if cluster.request.resource:
         errors.append("ha_resource: only the elected master moves. Remove ha_resource. To move shards, drain a node")
-    if name not in view["eligible"] or "voting_only" in cluster.params[host]["node_roles"]:
+    if name not in view["eligible"] or "voting_only" in list_roles(cluster, host):
         errors.append(f"ha_node: {host} cannot be the master. See its elasticsearch_node_roles")
     if name in list_excluded(view):
         errors.append(f"{host} is drained. First run steadfast.ha.elasticsearch_undrain -e ha_node={host}")
