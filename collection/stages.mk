@@ -25,7 +25,7 @@ ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix core-,$(filter-out heartbeat_interop,$(SIDE_SCENARIOS)) node tutorials) \
 	$(addprefix newest-,$(SIDE_SCENARIOS) node) oldest-tutorials \
 	$(foreach kind,alone verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux \
-	$(addprefix workload-,haproxy postgresql large_redis java_apps lvs web_stack) \
+	$(addprefix workload-,haproxy postgresql large_redis java_apps lvs web_stack elasticsearch_clients) \
 	$(addprefix upgrade-,guide $(SYSTEMS)) rehearsal-web_stack \
 	$(addprefix cloud-,heartbeat keepalived pacemaker) $(addprefix slow-,unit simulation soak fuzz)
 ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
