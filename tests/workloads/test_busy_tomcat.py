@@ -19,7 +19,7 @@ from steadfast_matrix.watch import read_holdings
 from steadfast_verbs import open_example
 
 pytestmark = pytest.mark.logged
-EXAMPLE = Example("tomcat", "try")
+EXAMPLE = Example("tomcat", "workload-busy")
 TOMCATS = EXAMPLE.groups["tomcat"]
 BALANCERS = EXAMPLE.groups["mod_jk"]
 UNIT = "steadfast-tomcat@main"

@@ -17,7 +17,7 @@ from steadfast_matrix.load import SHOP, find_vip
 from steadfast_verbs import open_example
 
 pytestmark = pytest.mark.logged
-EXAMPLE = Example("tomcat", "try")
+EXAMPLE = Example("tomcat", "workload-recipes")
 APPLICATION = "/var/lib/steadfast-tomcat/instances/main/webapps/shop"
 
 

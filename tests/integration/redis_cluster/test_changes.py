@@ -209,7 +209,7 @@ VARIABLES = [
     ("save_points", [], "reload"),
     ("maxmemory_policy", "allkeys-lru", "reload"),
     ("memory_percent", 50, "reload"),
-    ("require_full_coverage", False, "reload"),
+    ("require_full_coverage", True, "reload"),
     ("enabled", False, "reload"),
     ("tls_enabled", True, "restart"),
     ("tls_cert_file", "/nonexistent", "refused.*server refuses"),

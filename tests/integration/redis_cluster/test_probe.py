@@ -152,8 +152,7 @@ def test_a_dead_master_costs_an_outage_and_no_protected_write(six: Any, start: R
     assert shards[8192].outages
     assert shards[8192].recovered
     for slot in owner:
-        # 1.5 times the node timeout of a second, and two. The other shards do not serve either while one is missing:
-        # that is what cluster-require-full-coverage means; but they miss less.
+        # 1.5 times the node timeout of a second, and two.
         assert shards[slot].outage_us <= 3_500_000
         assert shards[slot].outage_us <= shards[8192].outage_us
     assert recording.samples[2][-1].outcome is not Outcome.TIMEOUT

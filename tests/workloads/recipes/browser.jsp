@@ -1,7 +1,7 @@
 <%-- SPDX-FileCopyrightText: 2026 the steadfast.ha authors --%>
 <%-- SPDX-License-Identifier: GPL-3.0-or-later --%>
 <%-- A browser runs this page. It writes what each recipe has given. --%>
-<%@ page import="java.net.URI, jakarta.websocket.*, jakarta.websocket.server.*" %>
+<%@ page isELIgnored="true" import="java.net.URI, jakarta.websocket.*, jakarta.websocket.server.*" %>
 <%!
 public static class Echo extends Endpoint {
     public void onOpen(Session connection, EndpointConfig config) {
@@ -20,8 +20,8 @@ if (request.getHeader("Upgrade") != null) {
         return;
     }
     ServerContainer sockets = (ServerContainer) application.getAttribute(ServerContainer.class.getName());
-    ServerEndpointConfig config = ServerEndpointConfig.Builder.create(Echo.class, "/socket/browser.jsp").build();
-    sockets.upgradeHttpToWebSocket(request, response, config, java.util.Collections.emptyMap());
+    ServerEndpointConfig echo = ServerEndpointConfig.Builder.create(Echo.class, "/socket/browser.jsp").build();
+    sockets.upgradeHttpToWebSocket(request, response, echo, java.util.Collections.emptyMap());
     return;
 }
 if (request.getParameter("ask") != null) {

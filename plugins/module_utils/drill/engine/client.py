@@ -79,8 +79,8 @@ def list_unasked(machine: Machine) -> dict[str, str]:
         dropped = [name for name in profile.service_probes if name in machine.dropped_probes]
         advice = "the client does not reach it. Use another one: -e drill_client=HOST"
         return {**profile.unasked, **dict.fromkeys(dropped, advice)}
-    required = [probe for probe in profile.probes if probe["name"] not in profile.optional_probes]
-    has_service = profile.unasked or profile.service_probes or required
+    required = {probe["kind"] for probe in profile.probes if probe["name"] not in profile.optional_probes}
+    has_service = profile.unasked or profile.service_probes or required.difference(ADDRESS_KINDS)
     return {"service": "drill_probes ask only the address"} if has_service and asks_only_address(machine) else {}
 
 

@@ -160,7 +160,7 @@ def find_failure(machine: Machine) -> str:
         return cluster + machine.error + (advice if can_resume else _describe_steps_left(machine))
     verdicts = list(machine.verdicts.values())
     counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
-    if machine.settings.probes and not asks_only_address(machine):
+    if machine.settings.probes and not list_unasked(machine):
         # Then each limit is one that the user has asked for.
         counts["did not test a measure of their budget"] = verdicts.count("untested")
     failures = [f"{count} of {len(verdicts)} drills {outcome}" for outcome, count in counts.items() if count]

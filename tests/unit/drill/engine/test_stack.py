@@ -8,6 +8,7 @@ from dataclasses import replace
 
 import pytest
 from drill_world import PROFILE, SILENCE, VIP, World
+from module_utils.drill.engine.client import list_unasked
 from module_utils.drill.engine.controller import find_failure
 from module_utils.drill.engine.machine import begin_clusters, begin_next_cluster
 from module_utils.drill.engine.steps import describe_other_systems, plan_steps
@@ -69,7 +70,17 @@ def test_each_cluster_is_checked_before_the_first_fault_and_an_early_failure_cou
 
 def test_a_measure_that_was_not_tested_fails_only_the_probes_of_the_user() -> None:
     assert not find_failure(World(verdicts=["untested"]).play())
-    assert "did not test" in find_failure(World(verdicts=["untested"]).play(probes=PROFILE.probes[:1]))
+    assert "did not test" in find_failure(World(verdicts=["untested"]).play(probes=PROFILE.probes[1:]))
+
+
+def test_a_service_that_no_probe_asks_is_not_tested() -> None:
+    assert list_unasked(World().play()) == {}
+    only_ping = World(verdicts=["untested"]).play(probes=PROFILE.probes[:1])
+    assert list(list_unasked(only_ping)) == ["service"]
+    assert not find_failure(only_ping)
+    machine = World(profile=replace(PROFILE, unasked={"dns": "why"}, service_probes=["keys"])).play()
+    machine.dropped_probes = ["keys"]
+    assert list(list_unasked(machine)) == ["dns", "keys"]
 
 
 def test_the_last_check_breaks_nothing_and_fails_for_a_cluster_that_has_not_recovered() -> None:

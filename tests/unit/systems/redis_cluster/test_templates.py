@@ -36,7 +36,7 @@ def test_the_default_file() -> None:
         ("cluster-port", "17000"),
         ("cluster-announce-ip", "192.0.2.1"),
         ("cluster-node-timeout", "5000"),
-        ("cluster-require-full-coverage", "yes"),
+        ("cluster-require-full-coverage", "no"),
         ("cluster-allow-replica-migration", "no"),
     ]
 

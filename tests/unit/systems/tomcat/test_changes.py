@@ -74,6 +74,7 @@ HARMLESS: dict[str, Any] = {
     "mod_jk_status_worker": "admin",
     "mod_jk_status": {"port": 81},
     "mod_jk_maintain_seconds": 9,
+    "mod_jk_sysctl": {},
     "mod_jk_packages": ["a"],
     "mod_jk_source": SOURCE,
     "mod_jk_manage_selinux": False,
@@ -135,7 +136,8 @@ CHANGES: list[tuple[str, Any, str]] = [
     ("mod_jk_uri_map", ["!/shop/* *"], "refused: users cannot reach the application at /shop/"),
 ]
 #: Each has a test of its own below. A template has the effect of what it renders, like any other file.
-OTHERS = {"mod_jk_disabled_sites"}
+#: Only the node knows whether Apache needs a restart for more workers: see tests/workloads/test_busy_tomcat.py.
+OTHERS = {"mod_jk_disabled_sites", "mod_jk_max_request_workers"}
 
 
 @functools.cache

@@ -85,7 +85,7 @@ def test_one_side_follows_the_other_or_a_difference_is_refused(key: str) -> None
 def test_every_default_of_the_role_gives_way_to_a_reference(kind: str, name: str) -> None:
     computed = {"type", "host", "port", "route", "secret", "max_packet_size", "activation", "balance_workers"}
     keys = get_workers(render_cluster())[name].keys() - computed
-    assert len(keys) == {"ajp13": 8, "lb": 3}[kind]
+    assert len(keys) == {"ajp13": 7, "lb": 3}[kind]
     values = {key: {"ping_mode": "C", "socket_keepalive": "false"}.get(key, "7") for key in keys}
     chain = [{"name": "t", "type": kind, **values}, {"name": "u", "reference": "worker.t"}]
     members = {"balance_workers": "app1"} if kind == "lb" else {}

@@ -39,7 +39,7 @@ SERVER_FAULTS = [
 WORKERS_FAULTS = [
     ("no-probing", "worker.app1.ping_mode=C"),
     ("no-probing", "worker.app1.socket_connect_timeout=0"),
-    ("slow-page-fails-over", "worker.app1.reply_timeout=60000"),
+    ("slow-page-fails-over", "worker.app1.reply_timeout=60000\nworker.app1.recovery_options=19"),
     (
         "slow-page-fails-over",
         "worker.app1.reply_timeout=60000\nworker.app1.recovery_options=3\nworker.loadbalancer.max_reply_timeouts=0",

@@ -63,13 +63,13 @@ def test_every_instance_of_the_inventory_is_a_worker(hosts: Hosts) -> None:
 
 def test_workers_are_pinged_by_default(hosts: Hosts) -> None:
     workers = render_workers({}, hosts)
-    assert workers["app1"]["ping_mode"] == "A"
+    assert workers["app1"]["ping_mode"] == "CP"
     assert int(workers["app1"]["ping_timeout"]) <= 1000
     assert int(workers["app1"]["socket_connect_timeout"]) <= 1000
     # With it, a slow GET would run again at each Tomcat.
     assert "reply_timeout" not in workers["app1"]
-    # what may have been carried out is only repeated when it is a GET; with the bit for HEAD, GET would be forgotten
-    assert int(workers["app1"]["recovery_options"]) == 1 + 2 + 16
+    # A request that has ended one Tomcat must not reach the next.
+    assert int(workers["app1"]["recovery_options"]) == 1 + 2
 
 
 def test_overrides_apply_to_one_worker(hosts: Hosts) -> None:
@@ -189,7 +189,7 @@ def test_former_directive_names_are_translated(hosts: Hosts, variables: dict[str
 
 def test_workers_of_an_old_file_are_noticed_when_they_hang() -> None:
     workers = render_workers({"properties": TUTORIAL + "worker.worker2.reply_timeout=5\n"}, {})
-    assert (workers["worker1"]["ping_mode"], workers["worker1"]["ping_timeout"]) == ("A", "1000")
+    assert (workers["worker1"]["ping_mode"], workers["worker1"]["ping_timeout"]) == ("CP", "1000")
     assert (workers["worker2"]["reply_timeout"], workers["worker2"]["recovery_options"]) == ("5", "3")
 
 
