@@ -38,7 +38,8 @@ security_fixes:
 
 bugfixes:
   - heartbeat, keepalived, pacemaker - a ``url`` or ``tcp`` health check no longer takes a service whose workers are all busy for dead.
-  - drill - the outage of a service that no probe has asked is "not tested", and ping is shown as the address only. No port of ``ha_client_ports`` is dropped in silence.
+  - drill - the outage of a service that no probe has asked is "not tested", and ping is shown as the address only.
+    No port of ``ha_client_ports`` is dropped in silence.
   - drill, verify - MariaDB and MySQL are asked by a login that cannot get the client blocked.
   - tomcat - before a planned stop, a Tomcat sends the session values again that were changed without ``setAttribute``.
   - mod_jk - ``mod_jk_max_request_workers`` sets the number of Apache's workers.
@@ -90,7 +91,8 @@ breaking_changes:
     tomcat - the AJP connector and ``tomcat_executor`` have up to 1000 threads in place of 200, so that a busy Tomcat still answers the ping.
     The first run restarts the Tomcats one at a time. In that run, session values that were changed without ``setAttribute`` are still lost.
   - >-
-    redis_cluster - ``redis_cluster_require_full_coverage`` is now ``false``, so that the loss of one shard does not stop the others. The next run sets it without a restart.
+    redis_cluster - ``redis_cluster_require_full_coverage`` is now ``false``, so that the loss of one shard does not stop the others.
+    The next run sets it without a restart.
   - checkup - with ``checkup_fail_on``, an outage fails the run even if ``ha_accept`` names it. So does a service that cannot be checked, unless
     ``ha_accept`` names the rule. In ``report.json``, the ``state`` of a member can also be ``failing`` or ``unknown``.
   - >-

@@ -82,7 +82,7 @@ def test_the_drill_passes_and_its_client_is_not_blocked() -> None:
     shell("client", f"{SQL} 'INSERT INTO items VALUES (1)'")
     code, output, outages = drill()
     assert code == 0, output[-3000:]
-    assert outages[0]["mysql-3306"] > outages[0]["ping"]
+    assert outages[1]["mysql-3306"] > outages[1]["ping"]
     assert shell("client", f"{SQL} 'SELECT COUNT(*) FROM items'") == "1"
 
 
@@ -114,10 +114,10 @@ def test_the_outage_is_that_of_the_database() -> None:
         shell(node, "systemctl daemon-reload")
     code, output, outages = drill(drill_fault="service_stop", ha_client_ports=[f"{find_vip(EXAMPLE)}:3306"])
     assert code
-    assert outages[0]["mysql-3306"] > outages[0]["ping"] + 15 * 10**6 - 10**6, output[-3000:]
+    assert outages[0]["mysql-3306"] > outages[0]["ping"] + 14 * 10**6, output[-3000:]
 
 
 def test_ping_alone_is_no_verdict() -> None:
     _code, output, _outages = drill(drill_fault="service_stop", ha_client_ports=[])
     assert re.search(r"address only.*outage: not tested.*drill_probes", output)
-    assert "PASS" not in output
+    assert "not tested: acknowledged writes lost, the outage of mariadb" in output

@@ -104,6 +104,8 @@ _APACHE = [
 _BUSY = Fault("busy", "All workers are busy", "crowd", {"unit": "nginx", "seconds": 30}, hits_idle_node=False)
 _NGINX_HICCUPS = (
     _BUSY,
+    # acassen/keepalived#2289, and SUSE's document 000020521 for Pacemaker: checks time out, and the service moves.
+    Fault("overload", "50 processes use all processors", "overload", {"seconds": 30}, hits_idle_node=False),
     Fault("slow-answer", "nginx answers after 3 s", "pause", {"unit": "nginx", "seconds": 3}, hits_idle_node=False),
     Fault("service-reload", "nginx is reloaded", "reload", {"unit": "nginx"}, hits_idle_node=False),
 )

@@ -58,6 +58,8 @@ def _break(example: Example, cell: Cell, target: str) -> None:
         _run(example, target, f"systemctl reload {unit}")
     elif cell.fault.kind == "crowd":
         occupy_workers(example, target, seconds)
+    elif cell.fault.kind == "overload":
+        _run(example, target, f"for loop in $(seq 50); do timeout {seconds} sh -c 'while :; do :; done' & done; wait")
     elif cell.fault.kind == "pause":
         _run(example, target, f"systemctl kill -s STOP {unit} && sleep {seconds} && systemctl kill -s CONT {unit}")
     else:

@@ -57,7 +57,11 @@ def format_range(cell: Cell, records: Mapping[str, Record], *, has_budget: bool 
 def _describe_load(cell: Cell, records: Mapping[str, Record]) -> tuple[object, ...]:
     """Return a row of the table under load. The counts are those of all runs together."""
     loads = [records[run.name]["load"] for run in cell.list_runs() if run.name in records]
-    counts = [sum(load[key] for load in loads) for key in ("answers", "failures", "lost")]
+    counts = [
+        sum(load["answers"] for load in loads),
+        sum(load["failures"] for load in loads),
+        sum(load["lost"] for load in loads),
+    ]
     return cell.system.title, cell.fault.title, format_range(cell, records), *(f"{count:,}" for count in counts)
 
 

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import itertools
 import json
 import sys
 import threading
@@ -71,7 +70,7 @@ class Load:
         result = Result(
             answers=len(answers),
             failures=sum(moment > began for moment in self._failures),
-            gap_ms=round(1000 * max(later - earlier for earlier, later in itertools.pairwise(moments))),
+            gap_ms=round(1000 * max(later - earlier for earlier, later in zip(moments, moments[1:]))),
             slowest_ms=round(1000 * max((end - start for start, end in answers), default=0)),
             lost=count_lost(),
         )

@@ -30,7 +30,7 @@ class _User:
     def get(self, path: str) -> str:
         response = self._session.get(self._load.settings["url"] + path, timeout=TIMEOUT_S)
         response.raise_for_status()
-        return response.text
+        return str(response.text)
 
     def click(self) -> None:
         for number in itertools.count(1):

@@ -39,6 +39,11 @@ _NOISE = re.compile(
     # what a program lists when it starts
     | VersionLoggerListener | AprLifecycleListener | PluginsService | oO0OoO0OoO0Oo | AH00094: | mod_jk/\S+\ initialized
     | \.service:\ Consumed\ .*\ CPU\ time
+    # Pacemaker announces each action twice before its result, and each step of its own state machine
+    | Requesting\ local\ execution | Initiating\ \w+\ operation | Calculated\ transition | State\ transition\ S_
+    | Result\ of\ (?:monitor|probe)\ operation\ .*:\ (?i:ok)$
+    # the logins of the probe for MariaDB
+    | 'steadfast-probe'
     # mod_jk reports one failure at each level of its code
     | jk_open_socket:: | \)\ connecting\ to\ (?:backend|tomcat)\ failed | Service\ error=
     | sending\ request\ to\ tomcat\ failed\ \(recoverable\)

@@ -118,7 +118,10 @@ def _summarize_runs(report: Report) -> str:
     failed = sum(run["verdict"] == "fail" for run in runs)
     inconclusive = sum(run["verdict"] == "inconclusive" for run in runs)
     untested = {
-        MEASURES[row["measure"]].label for run in runs for row in run["verdicts"] if row["result"] == "untested"
+        f"the outage of {row['probe']}" if row["measure"] == "outage_us" else MEASURES[row["measure"]].label
+        for run in runs
+        for row in run["verdicts"]
+        if row["result"] == "untested"
     }
     gaps = f"; not tested: {', '.join(sorted(untested))}" if untested else ""
     if failed:
@@ -126,7 +129,7 @@ def _summarize_runs(report: Report) -> str:
     if inconclusive:
         return f"{inconclusive} of {count} could not be judged{gaps}"
     if untested:
-        return f"{count}, no outage over its budget{gaps}"
+        return f"{count}, no measured outage over its budget{gaps}"
     if report["verdict"] == "pass":
         return f"{count}, {'all' if len(runs) != 1 else 'it stayed'} within budget"
     return f"{count}, measured without budgets"
