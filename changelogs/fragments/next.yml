@@ -89,6 +89,7 @@ breaking_changes:
     three new kernel settings for the balancers. To keep the pool, add ``-DisableReuse`` to ``mod_jk_options``.
   - >-
     tomcat - the AJP connector and ``tomcat_executor`` have up to 1000 threads in place of 200, so that a busy Tomcat still answers the ping.
+    As many can send to the peers at once, in place of 25.
     The first run restarts the Tomcats one at a time. In that run, session values that were changed without ``setAttribute`` are still lost.
   - >-
     redis_cluster - ``redis_cluster_require_full_coverage`` is now ``false``, so that the loss of one shard does not stop the others.

@@ -14,7 +14,7 @@ from contextlib import contextmanager
 import pytest
 from module_utils.host.process import poll
 from steadfast_examples import Example
-from steadfast_matrix.load import SHOP, find_vip, run_client
+from steadfast_matrix.load import SHOP, choose_client, find_vip, run_client
 from steadfast_matrix.watch import read_holdings
 from steadfast_verbs import open_example
 
@@ -162,6 +162,15 @@ def test_the_loss_of_a_tomcat_costs_the_same_after_many_users() -> None:
         assert poll(lambda: count_backends(find_holder()) >= 100, bool, 60, 0.5)
     assert poll(lambda: count_backends(find_holder()) < 10, bool, 10, 0.2)
     assert measure() < 1.5 * unused_s
+
+
+def test_a_peer_that_hangs_keeps_no_change_from_the_healthy_one() -> None:
+    with run_client(EXAMPLE, *choose_client(EXAMPLE)) as load:
+        shell("app1", f"systemctl kill -s STOP {UNIT}; sleep 10; systemctl kill -s KILL {UNIT}")
+    assert load["lost"] == 0
+    for node in TOMCATS:
+        assert "Unable to retrieve a data sender" not in shell(node, f"journalctl --unit {UNIT}")
+    wait_until_green()
 
 
 @pytest.mark.parametrize(

@@ -43,7 +43,7 @@ class Load:
             request()
         except errors as error:
             self._failures.append(time.monotonic())
-            print(time.strftime("%T"), repr(error)[:300], file=sys.stderr)
+            sys.stderr.write(f"{time.strftime('%T')} {repr(error)[:300]}\n")
             return False
         self._answers.append((started, time.monotonic()))
         return True

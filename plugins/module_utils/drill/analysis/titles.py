@@ -71,7 +71,8 @@ _REWRITES = [
         # Tomcat: org.apache.catalina.tribes.membership.MemberImpl[tcp://host:port,host,port, alive=...]
         (r"tcp://\{(\d+), (\d+), (\d+), (\d+)\}", r"tcp://\1.\2.\3.\4"),
         (r"[\w.]+Member(?:Impl)?\[tcp://([^,]+),[^\]]*\]", r"\1"),
-        (r"^Received member ?[dD]isappeared:? ?\[?([^\]]+).*", r"The member \1 has disappeared"),
+        (r"^Received memberDisappeared\[([^\]]+).*", r"A message to the member \1 has failed, so it is tested"),
+        (r"^Received member disappeared:? ?\[?([^\]]+).*", r"The member \1 has disappeared"),
         # mod_jk: counters and sockets would keep repeats apart
         (
             r" ?\((?:attempt|rc|event)=[^)]*\)|\.? Socket = \d+|(?: for)? socket -?\d+\b|, detected by connect check.*",
