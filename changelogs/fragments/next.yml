@@ -86,7 +86,8 @@ breaking_changes:
     ``recovery_options`` to 19 in ``mod_jk_worker_options``.
   - >-
     mod_jk - each request has a new connection to Tomcat, so that the loss of a Tomcat does not cost more after many users. ``mod_jk_sysctl`` has
-    three new kernel settings for the balancers. To keep the pool, add ``-DisableReuse`` to ``mod_jk_options``.
+    three new kernel settings for the balancers. To keep the pool, add ``-DisableReuse`` to ``mod_jk_options``. Your own
+    templates keep the former behaviour.
   - >-
     tomcat - the AJP connector and ``tomcat_executor`` have up to 1000 threads in place of 200, so that a busy Tomcat still answers the ping.
     As many can send to the peers at once, in place of 25.

@@ -222,7 +222,7 @@ argument_specs:
         type: int
         default: 0
         description: How many requests Apache works on at once. Further ones wait. 0 keeps the distribution's limit, 150 on Debian. A change restarts Apache.
-          Above 1000, raise C(maxThreads) in C(tomcat_ajp_options) too.
+          Above 1000, raise C(maxThreads) in C(tomcat_ajp_options) too. The template of the sites has these lines.
       mod_jk_maintain_seconds:
         type: int
         default: 10

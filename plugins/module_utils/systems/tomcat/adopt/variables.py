@@ -71,6 +71,7 @@ Listen 127.0.0.1:{{ mod_jk_status.port | default(8019) }}
 
 
 _COMMENTS = {
+    "mod_jk_sysctl": "The kernel settings stay as they are. Without this line, the role makes its own",
     "tomcat_former_units": "The role stops and disables these, one at a time. Uninstall starts them again",
     "tomcat_packages": "Java and Tomcat are there already, so the role installs nothing",
     "tomcat_cluster_enabled": "Without a cluster, the sessions of a Tomcat end with it",
@@ -438,6 +439,7 @@ def _declare_apache(adoption: Adoption, host: str, export: ApacheExport) -> dict
         "mod_jk_layout": {"conf_file": os.path.relpath(export["conf_file"], export["config_dir"])},
         "mod_jk_config_template": _add_template(adoption, host, "jk.conf", conf + _STATUS_SITE),
         "mod_jk_sites": sites,
+        "mod_jk_sysctl": {},
         "mod_jk_site_template": _add_template(
             adoption, host, "site.conf", _join_templates("computed.site.name", templates)
         )
