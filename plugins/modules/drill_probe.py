@@ -261,6 +261,10 @@ problems:
   type: dict
   returned: unless O(state=absent)
   sample: {page: "connection refused at 192.0.2.10:80"}
+mysql_probes:
+  description: The probes of the kind V(tcp) that MariaDB or MySQL has greeted. They were run as V(mysql).
+  type: list
+  returned: for O(state=tried)
 sessions:
   description: The cookies. Give them to another run as O(files), and it continues the sessions.
   type: dict

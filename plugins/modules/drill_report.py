@@ -92,6 +92,10 @@ verdict:
   type: str
   returned: success
   sample: pass
+is_only_partial:
+  description: Whether all that was not tested is the outage of services without a probe.
+  type: bool
+  returned: success
 result:
   description: The run in one line.
   type: str

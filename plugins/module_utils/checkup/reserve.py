@@ -42,7 +42,8 @@ def judge_reserve(facts: Facts[Any, Any], results: Results) -> Reserve:
     sentences = [f"{_join(must_not_fail, 'and')} must not fail now."] if must_not_fail else []
     if doubts := _list_doubts(facts, results):
         sentences.insert(0, f"Clients may get no answer now: see {_name_rules(doubts)}.")
-        return Reserve("unknown", [], must_not_fail, " ".join([*sentences, "It is not known which machine may fail."]))
+        sentences += ["It is not known which machine may fail."] if may_fail else []
+        return Reserve("unknown", [], must_not_fail, " ".join(sentences))
     if facts.is_partial or any(gap.hides_service for gap in results.not_checked):
         sentences.append("Not all could be read, so it is not known which machine may fail.")
         return Reserve("exposed" if must_not_fail else "unknown", [], must_not_fail, " ".join(sentences))

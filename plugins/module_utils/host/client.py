@@ -7,6 +7,7 @@ from __future__ import annotations
 import errno
 import ipaddress
 import re
+import selectors
 import socket
 import ssl
 from collections.abc import Sequence
@@ -22,6 +23,8 @@ SERVER_ERROR = "HTTP status"
 #: A page may take longer than a reaction.
 _PAGE_TIMEOUT_FACTOR = 4
 _PARALLEL_CONNECTIONS = 32
+#: how long an unknown service gets to speak first
+_GREETING_S = 0.5
 #: the ``url`` of an endpoint of MariaDB or MySQL
 MYSQL = "mysql:///"
 #: Where a check connects if it names no address. A host name would lead to the VIP, and so to another node.
@@ -130,8 +133,8 @@ def _ask_service(endpoint: Endpoint, timeout_s: float) -> str:
         return (error.strerror or str(error)).lower()
     with connection:
         try:
-            if endpoint.get("url") == MYSQL:
-                return _log_in(connection)
+            if endpoint.get("url") == MYSQL or ("url" not in endpoint and _is_greeted_by_mysql(connection)):
+                return complete_login(connection, mysql.Login())
             connection.shutdown(socket.SHUT_WR)
             connection.recv(4096)
         except socket.timeout:
@@ -141,16 +144,34 @@ def _ask_service(endpoint: Endpoint, timeout_s: float) -> str:
     return ""
 
 
-def _log_in(connection: socket.socket) -> str:
+def complete_login(connection: socket.socket, login: mysql.Login) -> str:
     """Return why MariaDB or MySQL does not serve, or ''. Raises OSError."""
-    login = mysql.Login()
-    reply = mysql.LOGIN
-    while True:
-        if reply:
-            connection.sendall(reply)
-        if login.error is not None:
-            return login.error
-        reply = login.receive(connection.recv(4096))
+    try:
+        while login.error is None:
+            if reply := login.receive(connection.recv(4096)):
+                connection.sendall(reply)
+    except socket.timeout:
+        connection.sendall(login.give_up())
+        raise
+    return login.error
+
+
+def _is_greeted_by_mysql(connection: socket.socket) -> bool:
+    """A proxy for MySQL can have any port. Nothing is taken from the connection. Raises OSError."""
+    with selectors.DefaultSelector() as selector:
+        selector.register(connection, selectors.EVENT_READ)
+        return bool(selector.select(_GREETING_S)) and mysql.is_greeting(connection.recv(5, socket.MSG_PEEK))
+
+
+def is_mysql_at(address: str, port: int) -> bool:
+    """Return whether MariaDB or MySQL greets there. If so, it gets a whole login."""
+    try:
+        with socket.create_connection((address, port), _GREETING_S) as connection:
+            if is_greeted := _is_greeted_by_mysql(connection):
+                complete_login(connection, mysql.Login())
+            return is_greeted
+    except OSError:
+        return False
 
 
 def _is_local(endpoint: Endpoint) -> bool:

@@ -16,6 +16,8 @@ from .tcp_sockets import CLOSE_WAIT, ESTABLISHED, LISTEN, TcpSocket
 
 #: A request that lies unread for so long waits for a worker.
 _QUEUED_MS = 500
+#: A worker that has waited longer for a backend counts as stuck.
+_LONGEST_WAIT_MS = 120_000
 #: The longest delay of an acknowledgement, by RFC 1122.
 _DELAYED_ACK_MS = 500
 
@@ -40,64 +42,99 @@ class Progress(NamedTuple):
     backend: str
 
 
-#: the cookie of each connection of a service -> its progress
-Snapshot = Mapping[int, Progress]
+class UnixQueue(NamedTuple):
+    """The Unix socket of this node at which most connections wait, as that of a busy PHP-FPM."""
+
+    waiting: int
+    #: the inodes of the connections that it has accepted
+    accepted: Sequence[int]
 
 
-def take_snapshot(sockets: Sequence[TcpSocket]) -> Snapshot:
-    """Return the progress on the sockets of one service."""
-    ports = _list_ports(sockets)
-    return {
+class Snapshot(NamedTuple):
+    """How far a service and its backends have got."""
+
+    #: by the cookie of each connection of the service
+    connections: Mapping[int, Progress]
+    unix: UnixQueue
+
+
+class Service(NamedTuple):
+    """What the kernel says of a service at one moment."""
+
+    #: also those that it has closed since the last try, while their peer has not
+    sockets: Sequence[TcpSocket]
+    threads: Threads
+    unix: UnixQueue
+
+
+def take_snapshot(service: Service) -> Snapshot:
+    """Return what the next try compares."""
+    ports = _list_ports(service.sockets)
+    connections = {
         entry.cookie: Progress(
             entry.received - entry.unread,
             entry.acknowledged + entry.unacknowledged,
-            str(entry.peer) if entry.port not in ports and _awaits_answer(entry) else "",
+            _format_peer(entry) if entry.port not in ports and _awaits_answer(entry) else "",
         )
-        for entry in sockets
-        if entry.state == ESTABLISHED
+        for entry in service.sockets
+        # It also works for users who have left.
+        if entry.state == ESTABLISHED or (entry.state == CLOSE_WAIT and entry.port in ports)
     }
+    return Snapshot(connections, service.unix)
 
 
-def is_busy(sockets: Sequence[TcpSocket], threads: Threads, before: Snapshot | None, *, was_closed: bool) -> bool:
-    """Return whether the service with these sockets is only busy.
+def find_slowest_backend(snapshot: Snapshot) -> tuple[str, int]:
+    """Return ``ADDRESS PORT`` of the backend with the most open requests, and their number; or '' and 0."""
+    backends = Counter(progress.backend for progress in snapshot.connections.values() if progress.backend)
+    return backends.most_common(1)[0] if backends else ("", 0)
+
+
+def is_busy(service: Service, before: Snapshot | None, *, was_closed: bool) -> bool:
+    """Return whether a service is only busy.
 
     ``before`` is from the last try, if that got no answer either. ``was_closed``: the service has closed the connection
     of the check, as nginx does if it has none to spare.
     """
+    threads = service.threads
     if threads.is_stopped:
         return False
-    now = take_snapshot(sockets)
+    now = take_snapshot(service)
     before = now if before is None else before
-    ports = _list_ports(sockets)
-    clients = [entry for entry in sockets if entry.port in ports and entry.state != LISTEN]
-    nothing = Progress(0, 0, "")
-    changes = [(before.get(entry.cookie, nothing), now[entry.cookie]) for entry in clients if entry.cookie in now]
-    has_read = any(new.read > old.read for old, new in changes)
-    has_answered = any(new.written > old.written for old, new in changes)
-    waiting = sum(bool(progress.backend) for progress in now.values())
+    ports = _list_ports(service.sockets)
+    clients = [entry for entry in service.sockets if entry.port in ports and entry.cookie in now.connections]
     if was_closed:
-        return has_answered or waiting > 0
-    if any(map(_is_queued, clients)):
-        # Each worker waits for one backend. With more of these, it is an event loop, which should have read the check.
-        are_workers_waiting = threads.total / 2 <= min(waiting, threads.sleeping) and waiting <= threads.total
-        return has_read or has_answered or are_workers_waiting
-    # It has read the check, so the page itself is slow. That it serves other pages proves nothing.
-    return _has_backend_answered(sockets, before, now)
+        # A process that crashes, or that turns everybody away, keeps no clients.
+        return any(entry.state == ESTABLISHED and now.connections[entry.cookie].read for entry in clients)
+    if not any(map(_is_queued, clients)):
+        # It has read the check, so the page itself is slow. That it serves other pages proves nothing.
+        return _has_backend_worked(service, before, now)
+    for entry in clients:
+        old = before.connections.get(entry.cookie, Progress(0, 0, ""))
+        new = now.connections[entry.cookie]
+        if new.read > old.read or new.written > old.written:
+            return True
+    # Each worker waits for one backend. With more of these, it is an event loop, which should have read the check.
+    waiting = sum(bool(progress.backend) for progress in now.connections.values())
+    return threads.total / 2 <= min(waiting, threads.sleeping) and waiting <= threads.total
 
 
-def _has_backend_answered(sockets: Sequence[TcpSocket], before: Snapshot, now: Snapshot) -> bool:
-    """Return whether the backend with the most open requests has ended one, by an answer or by closing it."""
-    backends = Counter(progress.backend for progress in before.values() if progress.backend)
-    if not backends:
-        return False
-    slowest = backends.most_common(1)[0][0]
+def _has_backend_worked(service: Service, before: Snapshot, now: Snapshot) -> bool:
+    """Return whether the backend with the most open requests has ended one since the last try."""
+    slowest, waiting = find_slowest_backend(before)
+    if now.unix.waiting > waiting:
+        # A pool accepts a connection only when a worker is free.
+        return before.unix.waiting > 0 and not set(now.unix.accepted) <= set(before.unix.accepted)
     # A connection that the service has given up stays until the backend closes it.
-    remaining = {entry.cookie for entry in sockets}
+    remaining = {entry.cookie for entry in service.sockets}
     return any(
-        cookie not in remaining or now.get(cookie, progress).read > progress.read
-        for cookie, progress in before.items()
-        if progress.backend == slowest
+        cookie not in remaining or now.connections.get(cookie, progress).read > progress.read
+        for cookie, progress in before.connections.items()
+        if slowest and progress.backend == slowest
     )
+
+
+def _format_peer(entry: TcpSocket) -> str:
+    return f"{entry.peer[0]} {entry.peer[1]}"
 
 
 def _list_ports(sockets: Sequence[TcpSocket]) -> set[int]:
@@ -111,7 +148,7 @@ def _is_queued(client: TcpSocket) -> bool:
 
 def _awaits_answer(backend: TcpSocket) -> bool:
     """Return whether the service has spoken last on a connection, and the backend's machine has got that."""
-    if backend.unacknowledged or not backend.segments_out:
+    if backend.unacknowledged or not backend.segments_out or backend.sent_ms_ago > _LONGEST_WAIT_MS:
         return False
     if not backend.segments_in or backend.sent_ms_ago < backend.received_ms_ago:
         return True

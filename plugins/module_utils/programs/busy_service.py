@@ -8,10 +8,11 @@ import contextlib
 import json
 import os
 import socket
+from collections import Counter
 from collections.abc import Sequence
 from urllib.parse import urlsplit
 
-from .busy import Progress, Snapshot, Threads, is_busy, take_snapshot
+from .busy import Progress, Service, Snapshot, Threads, UnixQueue, find_slowest_backend, is_busy, take_snapshot
 from .tcp_sockets import LISTEN, TcpSocket, list_tcp_sockets
 
 _LOOPBACK = "127.0.0.1"
@@ -25,16 +26,35 @@ def look_at_service(
     address: str, port: int, before: Snapshot | None, *, was_closed: bool
 ) -> tuple[bool, Snapshot | None]:
     """Return whether the service is only busy, and ``before`` for the next try. What cannot be read is not busy."""
+    known = before.connections if before else {}
     try:
         sockets = list_tcp_sockets()
         cgroup = _find_cgroup(sockets, address, port)
-        threads = _read_threads(cgroup)
+        # What the service has closed has no control group any more.
+        of_service = [entry for entry in sockets if entry.cgroup == cgroup or entry.cookie in known]
+        service = Service(of_service, _read_threads(cgroup), _read_unix_queue())
     except OSError:
         return False, None
-    of_service = [entry for entry in sockets if entry.cgroup == cgroup]
-    # What the service has closed has no control group any more.
-    closed = [entry for entry in sockets if not entry.cgroup and entry.cookie in (before or ())]
-    return is_busy([*of_service, *closed], threads, before, was_closed=was_closed), take_snapshot(of_service)
+    snapshot = take_snapshot(service)
+    return is_busy(service, before, was_closed=was_closed) and not _is_backend_stopped(sockets, snapshot), snapshot
+
+
+def _is_backend_stopped(sockets: Sequence[TcpSocket], snapshot: Snapshot) -> bool:
+    """Return whether the service waits for a backend on this node that cannot answer."""
+    address, _space, port = find_slowest_backend(snapshot)[0].partition(" ")
+    try:
+        return bool(port) and _read_threads(_find_cgroup(sockets, address, int(port))).is_stopped
+    except OSError:
+        return False  # It is on another machine.
+
+
+def _read_unix_queue() -> UnixQueue:
+    """Source: proc_net(5). A connection has the path of its listener, and no inode until it is accepted."""
+    rows = [line.split(maxsplit=7) for line in _read_text("/proc/net/unix").splitlines()[1:]]
+    named = [(row[7], int(row[6])) for row in rows if len(row) == 8 and row[6].isdecimal()]
+    queues = Counter(path for path, inode in named if not inode)
+    longest, waiting = queues.most_common(1)[0] if queues else ("", 0)
+    return UnixQueue(waiting, [inode for path, inode in named if path == longest and inode])
 
 
 def is_check_excused(command: Sequence[str], error: str, path: str) -> bool:
@@ -76,7 +96,9 @@ def _load_snapshot(path: str) -> Snapshot | None:
             saved = json.load(file)
     except (OSError, ValueError):
         return None
-    return None if saved is None else {int(cookie): Progress(*values) for cookie, values in saved.items()}
+    if saved is None:
+        return None
+    return Snapshot({int(cookie): Progress(*values) for cookie, values in saved[0].items()}, UnixQueue(*saved[1]))
 
 
 def _find_cgroup(sockets: Sequence[TcpSocket], address: str, port: int) -> int:

@@ -119,4 +119,5 @@ def add_to_report(arguments: ReportArguments) -> ReportReply:
         report["title"] = "Failover drill"
     report["about"].update({key: str(value) for key, value in arguments.get("about", {}).items()})
     write_report(directory, add_run(report, run, now_ns))
-    return {"verdict": run["verdict"], "result": render_result(run)}
+    untested = {row["measure"] for row in run["verdicts"] if row["result"] == "untested"}
+    return {"verdict": run["verdict"], "result": render_result(run), "is_only_partial": untested == {"outage_us"}}

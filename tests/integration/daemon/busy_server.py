@@ -1,12 +1,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Servers of several kinds for test_busy.py: busy_server.py KIND SECONDS [PORT OF THE BACKEND]. It prints its port.
+"""Servers of several kinds for test_busy.py: busy_server.py KIND SECONDS [BACKEND]. It prints where it listens.
 
 Each request takes SECONDS. After SIGUSR1 no request ends any more, and after SIGUSR2 each one keeps the processor busy.
 """
 
 from __future__ import annotations
 
+import os
 import signal
 import socket
 import sys
@@ -21,7 +22,9 @@ places = threading.Semaphore(WORKERS)
 
 def work() -> None:
     if sys.argv[3:]:
-        with socket.create_connection(("127.0.0.1", int(sys.argv[3]))) as backend:
+        is_tcp = sys.argv[3].isdecimal()
+        with socket.socket(socket.AF_INET if is_tcp else socket.AF_UNIX) as backend:
+            backend.connect(("127.0.0.1", int(sys.argv[3])) if is_tcp else f"\0{sys.argv[3]}")
             backend.sendall(b"GET / HTTP/1.0\r\n\r\n")
             backend.recv(100)
     time.sleep(float(sys.argv[2]))
@@ -43,11 +46,14 @@ def serve(connection: socket.socket) -> None:
 
 for number in (signal.SIGUSR1, signal.SIGUSR2):
     signal.signal(number, lambda received, _frame: signals.append(received))
-with socket.create_server(("127.0.0.1", 0), backlog=1000) as listener:
-    print(listener.getsockname()[1], flush=True)
+with socket.socket(socket.AF_UNIX if KIND == "unix" else socket.AF_INET) as listener:
+    name = f"steadfast-test-{os.getpid()}"
+    listener.bind(f"\0{name}" if KIND == "unix" else ("127.0.0.1", 0))
+    listener.listen(1000)
+    print(name if KIND == "unix" else listener.getsockname()[1], flush=True)
     while True:
-        # pool: the others wait in the kernel. closing: they are turned away. proxy: it takes all.
-        if KIND == "pool":
+        # pool, unix: the others wait in the kernel. closing: they are turned away. proxy: it takes all.
+        if KIND in ("pool", "unix"):
             places.acquire()
         client = listener.accept()[0]
         if KIND == "closing" and not places.acquire(blocking=False):

@@ -31,13 +31,15 @@ SERVERS = {
     "workers that wait for a slow backend": [("pool", 0), ("proxy", 60)],
     "no connection to spare": [("closing", 0), ("proxy", 60)],
     "a proxy before a busy backend": [("proxy", 0), ("pool", 0.2)],
+    "a proxy before a Unix socket": [("proxy", 0), ("unix", 0.2)],
+    "no connection to spare, and a Unix socket": [("closing", 0), ("unix", 60)],
 }
 #: The backend hangs where the check reaches it. Workers that already wait for one cannot hang any further.
 HANGS = [
     *((server, hang) for server in SERVERS for hang in ("SIGSTOP", "freezer")),
     *(
         (server, hang)
-        for server in ("workers that sleep", "a proxy before a busy backend")
+        for server in ("workers that sleep", "a proxy before a busy backend", "a proxy before a Unix socket")
         for hang in ("SIGUSR1", "SIGUSR2")
     ),
 ]
@@ -54,7 +56,7 @@ class Server:
             + ([str(backend.port)] if backend else []),
             stdout=subprocess.PIPE,
         )
-        self.port = int(self.process.stdout.readline())
+        self.port = self.process.stdout.readline().decode().strip()
 
     def hang(self, way: str) -> None:
         if way == "freezer":
@@ -81,7 +83,10 @@ def start_crowded(name: str) -> Iterator[list[Server]]:
 
         def ask() -> None:
             while not has_ended.wait(0.05):
-                with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", servers[0].port)) as user:
+                with (
+                    contextlib.suppress(OSError),
+                    socket.create_connection(("127.0.0.1", int(servers[0].port))) as user,
+                ):
                     user.sendall(b"GET / HTTP/1.0\r\n\r\n")
                     user.recv(100)
 
@@ -91,7 +96,7 @@ def start_crowded(name: str) -> Iterator[list[Server]]:
         yield servers
 
 
-def list_checks(port: int, directory: Path) -> list[Callable[[], bool]]:
+def list_checks(port: str, directory: Path) -> list[Callable[[], bool]]:
     """Return one try of heartbeat, and one of keepalived and Pacemaker. Each returns whether it has passed."""
     url = f"http://127.0.0.1:{port}/"
     requests = Requests()
@@ -122,3 +127,11 @@ def test_a_server_that_hangs_under_the_same_load_fails(name: str, way: str, tmp_
         time.sleep(0.3)
         for check in list_checks(servers[0].port, tmp_path):
             assert not any(check() for _try in range(3))
+
+
+@pytest.mark.parametrize("name", ["workers that wait for a slow backend", "no connection to spare"])
+def test_to_wait_for_a_stopped_backend_on_this_node_is_no_excuse(name: str, tmp_path: Path) -> None:
+    with start_crowded(name) as servers:
+        servers[1].hang("SIGSTOP")
+        for check in list_checks(servers[0].port, tmp_path):
+            assert not any(check() for _try in range(2))

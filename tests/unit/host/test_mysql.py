@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from module_utils.host.mysql import Login
+from module_utils.host.mysql import USER, Login
 
 
 def frame(number: int, payload: bytes) -> bytes:
@@ -34,7 +34,9 @@ GREETING = frame(0, b"\x0a10.11.6-MariaDB\0" + bytes(60))
 )
 def test_each_answer_ends_the_login(sent: bytes, replies: bytes, error: str, size: int) -> None:
     login = Login()
-    assert b"".join(login.receive(sent[start : start + size]) for start in range(0, len(sent), size)) == replies
+    answer = b"".join(login.receive(sent[start : start + size]) for start in range(0, len(sent), size))
+    assert (USER.encode() in answer) == sent.startswith(GREETING)
+    assert answer.rpartition(b"_password\0")[2] == replies
     assert login.error == error
 
 
@@ -42,3 +44,13 @@ def test_a_proxy_without_a_server_is_no_answer() -> None:
     login = Login()
     login.receive(b"")
     assert login.error
+
+
+def test_tls_is_used_where_it_is_offered_and_its_failure_is_final() -> None:
+    login = Login()
+    answer = login.receive(frame(0, b"\x0a11.8\0" + bytes(13) + b"\x00\x08" + bytes(45)))
+    assert USER.encode() not in answer
+    assert answer[36:38] == b"\x16\x03", "the hello of TLS follows the request for it"
+    login.receive(refuse(2, 1043) * 9)
+    assert login.is_broken
+    assert login.error.startswith("TLS has failed")

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..probe.spec import ADDRESS_KINDS, ProbeOptions, SpecError, parse_run
+from ..probe.spec import ADDRESS_KINDS, ProbeOptions, SpecError, parse_run, switch_to_mysql
 from .state import Machine, Phase
 from .types import CONTROLLER, Assess, DrillError, Reply, Request
 
@@ -36,6 +36,7 @@ def list_probes(machine: Machine) -> list[ProbeOptions]:
         parse_run({"run_id": settings.id, "probes": probes})
     except SpecError as error:
         raise DrillError(f"drill_probes: {error}.") from None
+    probes = switch_to_mysql(probes, machine.mysql_probes)
     return [probe for probe in probes if probe["name"] not in machine.dropped_probes]
 
 
@@ -79,9 +80,27 @@ def list_unasked(machine: Machine) -> dict[str, str]:
         dropped = [name for name in profile.service_probes if name in machine.dropped_probes]
         advice = "the client does not reach it. Use another one: -e drill_client=HOST"
         return {**profile.unasked, **dict.fromkeys(dropped, advice)}
-    required = {probe["kind"] for probe in profile.probes if probe["name"] not in profile.optional_probes}
-    has_service = profile.unasked or profile.service_probes or required.difference(ADDRESS_KINDS)
-    return {"service": "drill_probes ask only the address"} if has_service and asks_only_address(machine) else {}
+    probes = machine.settings.probes
+    # Nobody knows what a command asks.
+    if any(probe["kind"] == "command" for probe in probes):
+        return {}
+    ports = {_get_port(probe) for probe in probes if probe["kind"] not in ADDRESS_KINDS}
+    required = [probe for probe in profile.probes if probe["name"] not in profile.optional_probes]
+    wanted = [probe for probe in profile.probes if probe["name"] in profile.service_probes] or (
+        [] if ports else required
+    )
+    missing = {_get_port(probe) for probe in wanted if probe["kind"] not in ADDRESS_KINDS} - ports
+    # A probe of another port, or of another address, may be for what the drill could not have asked by itself.
+    known = {(probe["target"], _get_port(probe)) for probe in profile.probes}
+    asks_more = any(
+        (probe["target"], _get_port(probe)) not in known for probe in probes if probe["kind"] not in ADDRESS_KINDS
+    )
+    unasked = {f"port {port}": "drill_probes has no probe for it" for port in sorted(missing)}
+    return unasked if asks_more else {**profile.unasked, **unasked}
+
+
+def _get_port(probe: ProbeOptions) -> int:
+    return probe.get("port") or (443 if probe.get("tls") else 80)
 
 
 def asks_only_address(machine: Machine) -> bool:
@@ -115,6 +134,7 @@ def handle_client_test(machine: Machine, host: str, reply: Reply) -> None:
         return
     machine.client = host
     machine.dropped_probes = list(problems)
+    machine.mysql_probes = reply.probe.get("mysql_probes", [])
     machine.pending = []
     machine.messages += [f"Probes left out: {_format_problems(problems)}."] if problems else []
 
@@ -244,7 +264,7 @@ def _make_read_only(probes: Sequence[ProbeOptions]) -> list[ProbeOptions]:
     read_only: list[ProbeOptions] = []
     for probe in probes:
         if probe["kind"] in _WRITING_KINDS:
-            port = probe.get("port") or (443 if probe.get("tls") else 80)
+            port = _get_port(probe)
             read_only.append(
                 {"name": probe["name"], "kind": "tcp", "target": probe["target"], "port": port, "interval_ms": 50}
             )

@@ -120,6 +120,8 @@ def handle_verdict(machine: Machine, _host: str, reply: Reply) -> None:
         machine.fail(f"The report could not be written: {reply.error}")
     if reply.report:
         machine.verdicts[_format_run_id(machine)] = reply.report["verdict"]
+        if reply.report.get("is_only_partial"):
+            machine.partial_runs.append(_format_run_id(machine))
         machine.step_verdicts.append(reply.report["verdict"])
         machine.messages += [reply.report["result"], *machine.current.notes]
 
@@ -160,9 +162,11 @@ def find_failure(machine: Machine) -> str:
         return cluster + machine.error + (advice if can_resume else _describe_steps_left(machine))
     verdicts = list(machine.verdicts.values())
     counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
-    if machine.settings.probes and not list_unasked(machine):
+    if machine.settings.probes:
         # Then each limit is one that the user has asked for.
-        counts["did not test a measure of their budget"] = verdicts.count("untested")
+        counts["did not test a measure of their budget"] = sum(
+            verdict == "untested" and run not in machine.partial_runs for run, verdict in machine.verdicts.items()
+        )
     failures = [f"{count} of {len(verdicts)} drills {outcome}" for outcome, count in counts.items() if count]
     if failures and machine.settings.enforce:
         ending = "" if machine.broken_nodes else " All faults have ended."

@@ -92,7 +92,10 @@ def begin_clusters(clusters: Sequence[Settings]) -> Machine:
 
 def begin_next_cluster(machine: Machine) -> Machine:
     """Return the machine that follows one that has ended. The verdicts add up."""
-    return replace(begin_series(machine.following[0]), following=machine.following[1:], verdicts=machine.verdicts)
+    following = begin_series(machine.following[0])
+    return replace(
+        following, following=machine.following[1:], verdicts=machine.verdicts, partial_runs=machine.partial_runs
+    )
 
 
 def build_request(machine: Machine) -> Request:

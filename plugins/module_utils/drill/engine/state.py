@@ -102,6 +102,8 @@ class Machine:
     #: candidate -> why it is not the client
     rejected_clients: dict[str, str] = field(default_factory=dict)
     dropped_probes: list[str] = field(default_factory=list)
+    #: see ``ProbeReply``
+    mysql_probes: list[str] = field(default_factory=list)
     client_files: dict[str, str] = field(default_factory=dict, repr=False)
     #: of the present drill: its probes, its steps, the verdicts of those that are done, and the number of this try
     probes: list[ProbeOptions] = field(default_factory=list)
@@ -116,6 +118,8 @@ class Machine:
     faults: list[ActiveFault] = field(default_factory=list)
     #: id of a run in the report -> its verdict
     verdicts: dict[str, str] = field(default_factory=dict)
+    #: the runs that are "untested" only for a service without a probe
+    partial_runs: list[str] = field(default_factory=list)
     #: Why the series ends early. What is broken is healed first.
     error: str = ""
     #: for the screen; the action takes them out

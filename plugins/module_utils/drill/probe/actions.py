@@ -9,22 +9,22 @@ import gzip
 import os
 import socket
 from collections.abc import Callable, Mapping
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path
 from typing import Optional, TypedDict
 
+from ...host.client import is_mysql_at
 from .datagram import open_icmp_socket
 from .follow import Follower, Timeouts
 from .run_directory import RunDirectory, RunError
-from .spec import ProbeOptions, ProbeSpec, RunSpec, parse_run
+from .spec import CLOSED_PORT, MAX_PROBES, ProbeOptions, ProbeSpec, RunSpec, parse_run, switch_to_mysql
 
 #: seconds until a probe without a single good answer is given up
 _FIRST_ANSWER_S = 4.0
 #: seconds to wait for a cluster when the writes are only to be removed
 _REMOVE_S = 2.0
 _READ_S = 60.0
-#: Discard (RFC 863). Nothing listens there, and the kernel of the holder answers with a reset.
-_CLOSED_PORT = 9
 _FILE_OPTIONS = ("password_file", "ca_file", "cert_file", "key_file")
 
 
@@ -52,6 +52,8 @@ class ProbeReply(TypedDict, total=False):
     samples: str
     #: file -> cookies. As ``files`` of another run, they continue the sessions.
     sessions: dict[str, str]
+    #: the probes of the kind tcp that MariaDB or MySQL has greeted
+    mysql_probes: list[str]
 
 
 def start_probes(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
@@ -79,9 +81,13 @@ def start_probes(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
 
 def try_probes(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
     """Run the probes for a moment and remove them, to find out whether this host can be the client."""
-    problems = start_probes(run, arguments)["problems"]
+    bare = [probe for probe in arguments["probes"] if probe["kind"] == "tcp" and not probe.get("expect_banner")]
+    with ThreadPoolExecutor(MAX_PROBES) as pool:
+        answers = pool.map(lambda probe: is_mysql_at(probe["target"], probe["port"]), bare)
+    names = [probe["name"] for probe, is_mysql in zip(bare, answers) if is_mysql]
+    problems = start_probes(run, {**arguments, "probes": switch_to_mysql(arguments["probes"], names)})["problems"]
     remove_probes(run, arguments)
-    return {"changed": False, "problems": problems}
+    return {"changed": False, "problems": problems, "mysql_probes": names}
 
 
 def collect_samples(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
@@ -137,5 +143,5 @@ def _replace_ping(probe: ProbeSpec) -> ProbeSpec:
     try:
         open_icmp_socket(socket.AF_INET).close()
     except PermissionError:
-        return replace(probe, kind="tcp", port=_CLOSED_PORT, options={"accept_refused": True})
+        return replace(probe, kind="tcp", port=CLOSED_PORT, options={"accept_refused": True})
     return probe

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import difflib
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Optional, TypedDict
 
@@ -21,6 +21,8 @@ MAX_TIMEOUT_MS = 60_000
 MAX_PROBES = 32
 #: The kernel answers these, also while the service is down.
 ADDRESS_KINDS = ("icmp", "neighbour")
+#: Discard (RFC 863), in place of a ping. Nothing listens there, and the kernel of the holder answers with a reset.
+CLOSED_PORT = 9
 MAX_SECONDS = 24 * 3600
 
 
@@ -420,3 +422,13 @@ def parse_run(raw: RunOptions) -> RunSpec:
     if errors:
         raise SpecError(errors)
     return RunSpec(run_id, probes, max_seconds, max_bytes)
+
+
+def switch_to_mysql(probes: Sequence[ProbeOptions], names: Collection[str]) -> list[ProbeOptions]:
+    """Return the probes, with a login for those of these names. A bare connection would get the client blocked."""
+    return [
+        {"name": probe["name"], "kind": "mysql", "target": probe["target"], "port": probe["port"]}
+        if probe["name"] in names
+        else probe
+        for probe in probes
+    ]

@@ -61,7 +61,12 @@ class ReportArguments(TypedDict, total=False):
     unasked: Mapping[str, str]
 
 
-class ReportReply(TypedDict):
+class _Partial(TypedDict, total=False):
+    #: whether all that was not tested is the outage of services without a probe
+    is_only_partial: bool
+
+
+class ReportReply(_Partial):
     """The verdict of one drill, and one line about it."""
 
     verdict: str

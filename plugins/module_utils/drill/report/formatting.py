@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from typing import Optional
 
 from ..analysis.measures import MEASURES
-from ..probe.spec import ADDRESS_KINDS
+from ..probe.spec import ADDRESS_KINDS, CLOSED_PORT
 from .types import EventResult, ProbeResult, Report, Run
 
 VERDICT_LABELS: Mapping[str, str] = {
@@ -81,14 +81,21 @@ def find_longest_outage_us(run: Run) -> int:
 
 def format_probe_name(run: Run, name: str) -> str:
     """Return the name of a probe for a table. One that the kernel answers says nothing about the service."""
-    is_address = any(probe["name"] == name and probe["kind"] in ADDRESS_KINDS for probe in run["probes"])
+    is_address = any(probe["name"] == name and _asks_address(probe) for probe in run["probes"])
     return f"{name} (address only)" if is_address else name
 
 
 def explain_outage(run: Run) -> str:
     """Return the outage with its cause, such as ``4.7 s: heartbeat_deadtime is 5 s``."""
-    is_address = run["probes"] and all(probe["kind"] in ADDRESS_KINDS for probe in run["probes"])
-    return f"address only: {_explain_longest_outage(run)}" if is_address else _explain_longest_outage(run)
+    if run["probes"] and all(map(_asks_address, run["probes"])):
+        return f"address only: {_explain_longest_outage(run)}"
+    if any(row["measure"] == "outage_us" and row["result"] == "untested" for row in run["verdicts"]):
+        return f"{', '.join(probe['name'] for probe in run['probes'])} only: {_explain_longest_outage(run)}"
+    return _explain_longest_outage(run)
+
+
+def _asks_address(probe: ProbeResult) -> bool:
+    return probe["kind"] in ADDRESS_KINDS or (probe["kind"], probe["port"]) == ("tcp", CLOSED_PORT)
 
 
 def _explain_longest_outage(run: Run) -> str:

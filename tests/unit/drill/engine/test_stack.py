@@ -76,8 +76,12 @@ def test_a_measure_that_was_not_tested_fails_only_the_probes_of_the_user() -> No
 def test_a_service_that_no_probe_asks_is_not_tested() -> None:
     assert list_unasked(World().play()) == {}
     only_ping = World(verdicts=["untested"]).play(probes=PROFILE.probes[:1])
-    assert list(list_unasked(only_ping)) == ["service"]
+    assert list(list_unasked(only_ping)) == ["port 7000"]
+    only_ping.partial_runs = list(only_ping.verdicts)
     assert not find_failure(only_ping)
+    page = {"name": "page", "kind": "http", "target": PROFILE.probes[0]["target"]}
+    named = replace(PROFILE, probes=[*PROFILE.probes, page], service_probes=["keys", "page"], unasked={"dns": "why"})
+    assert list(list_unasked(World(profile=named).play(probes=[page]))) == ["dns", "port 7000"]
     machine = World(profile=replace(PROFILE, unasked={"dns": "why"}, service_probes=["keys"])).play()
     machine.dropped_probes = ["keys"]
     assert list(list_unasked(machine)) == ["dns", "keys"]
