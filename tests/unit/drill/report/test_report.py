@@ -108,7 +108,7 @@ def test_the_text_table_names_fault_probe_outage_budget_verdict(make_run: Make, 
     assert lines[2].split() == ["FAULT", "PROBE", "VALUE", "BUDGET", "VERDICT"]
     assert re.search(r"^Crash of the holder +vip-icmp \(address only\) +0.500 s +0.650 s +PASS$", lines[8])
     assert re.search(r"^Cut +vip-icmp \(address only\) +0.900 s +0.650 s +FAIL$", lines[4])
-    assert any(re.search(r"^ +vip-icmp errors +180 +0 +FAIL$", line) for line in lines)
+    assert any(re.search(r"^ +vip-icmp \(address only\) errors +180 +0 +FAIL$", line) for line in lines)
     assert "  Cut: vip-page: outage 900 ms, 250 ms over the budget of 650 ms" in lines
     assert lines[-1] == "1 of 2 drills failed"
 
