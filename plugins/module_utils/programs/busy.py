@@ -45,6 +45,7 @@ class Progress(NamedTuple):
 class UnixQueue(NamedTuple):
     """The Unix socket of this node at which most connections wait, as that of a busy PHP-FPM."""
 
+    path: str
     waiting: int
     #: the inodes of the connections that it has accepted
     accepted: Sequence[int]

@@ -8,6 +8,7 @@ import contextlib
 import json
 import os
 import socket
+import struct
 from collections import Counter
 from collections.abc import Sequence
 from urllib.parse import urlsplit
@@ -32,7 +33,7 @@ def look_at_service(
         cgroup = _find_cgroup(sockets, address, port)
         # What the service has closed has no control group any more.
         of_service = [entry for entry in sockets if entry.cgroup == cgroup or entry.cookie in known]
-        service = Service(of_service, _read_threads(cgroup), _read_unix_queue())
+        service = Service(of_service, _read_threads(_find_directory(cgroup)), _read_unix_queue())
     except OSError:
         return False, None
     snapshot = take_snapshot(service)
@@ -41,11 +42,22 @@ def look_at_service(
 
 def _is_backend_stopped(sockets: Sequence[TcpSocket], snapshot: Snapshot) -> bool:
     """Return whether the service waits for a backend on this node that cannot answer."""
-    address, _space, port = find_slowest_backend(snapshot)[0].partition(" ")
+    slowest, waiting = find_slowest_backend(snapshot)
+    address, _space, port = slowest.partition(" ")
     try:
-        return bool(port) and _read_threads(_find_cgroup(sockets, address, int(port))).is_stopped
+        if snapshot.unix.waiting > waiting:
+            return _read_threads(_find_unix_listener(snapshot.unix.path)).is_stopped
+        return bool(port) and _read_threads(_find_directory(_find_cgroup(sockets, address, int(port)))).is_stopped
     except OSError:
-        return False  # It is on another machine.
+        return False  # It is on another machine, or out of our sight.
+
+
+def _find_unix_listener(path: str) -> str:
+    """Return the directory of the control group that listens there. Nothing is sent. Raises OSError."""
+    with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM | socket.SOCK_NONBLOCK) as connection:
+        connection.connect(f"\0{path[1:]}" if path.startswith("@") else path)
+        pid = struct.unpack("=iII", connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))[0]
+    return _find_root() + _read_text(f"/proc/{pid}/cgroup").rpartition("0::")[2].strip()
 
 
 def _read_unix_queue() -> UnixQueue:
@@ -54,7 +66,7 @@ def _read_unix_queue() -> UnixQueue:
     named = [(row[7], int(row[6])) for row in rows if len(row) == 8 and row[6].isdecimal()]
     queues = Counter(path for path, inode in named if not inode)
     longest, waiting = queues.most_common(1)[0] if queues else ("", 0)
-    return UnixQueue(waiting, [inode for path, inode in named if path == longest and inode])
+    return UnixQueue(longest, waiting, [inode for path, inode in named if path == longest and inode])
 
 
 def is_check_excused(command: Sequence[str], error: str, path: str) -> bool:
@@ -112,12 +124,20 @@ def _find_cgroup(sockets: Sequence[TcpSocket], address: str, port: int) -> int:
     return next((listeners[candidate] for candidate in candidates if candidate in listeners), 0)
 
 
-def _read_threads(cgroup: int) -> Threads:
+def _find_root() -> str:
+    return next(filter(os.path.isdir, _CGROUP_ROOTS), _CGROUP_ROOTS[-1])
+
+
+def _find_directory(cgroup: int) -> str:
     """Raises OSError, also if there is no such group."""
-    root = next(filter(os.path.isdir, _CGROUP_ROOTS), "")
-    directory = next((path for path, _names, _files in os.walk(root) if os.stat(path).st_ino == cgroup), "")
-    if not directory:
-        raise FileNotFoundError(cgroup)
+    for path, _names, _files in os.walk(_find_root()):
+        if os.stat(path).st_ino == cgroup:
+            return path
+    raise FileNotFoundError(cgroup)
+
+
+def _read_threads(directory: str) -> Threads:
+    """Raises OSError."""
     states = []
     for thread in _read_text(f"{directory}/cgroup.threads").split():
         with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # It has ended.

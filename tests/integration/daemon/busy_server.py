@@ -17,7 +17,7 @@ import time
 WORKERS = 6
 KIND = sys.argv[1]
 signals: list[int] = []
-places = threading.Semaphore(WORKERS)
+places = threading.Semaphore(2 if KIND == "unix" else WORKERS)
 
 
 def work() -> None:

@@ -129,7 +129,7 @@ def test_a_server_that_hangs_under_the_same_load_fails(name: str, way: str, tmp_
             assert not any(check() for _try in range(3))
 
 
-@pytest.mark.parametrize("name", ["workers that wait for a slow backend", "no connection to spare"])
+@pytest.mark.parametrize("name", [name for name, parts in SERVERS.items() if parts[-1][1] == 60])
 def test_to_wait_for_a_stopped_backend_on_this_node_is_no_excuse(name: str, tmp_path: Path) -> None:
     with start_crowded(name) as servers:
         servers[1].hang("SIGSTOP")
