@@ -68,10 +68,12 @@ def _check_load(cell: Cell, record: Record) -> Iterator[str]:
 
 def list_harm(record: Record) -> list[str]:
     """Return what clients or data have suffered beyond the budget."""
+    # A replica of Redis may confirm no write in the seconds after its cable is back. Then none was promised.
+    good = {"": ("pass",), "at its end: ": ("pass", "untested")}
     harm = [
         f"{when}{'; '.join(step['reasons']) or 'the drill has no budget for this'}"
-        for when, step in zip(("", "at its end: "), record["steps"])
-        if step["verdict"] != "pass" or step["budget_ms"] is None
+        for when, step in zip(good, record["steps"])
+        if step["verdict"] not in good[when] or step["budget_ms"] is None
     ]
     harm += [
         f"two nodes had {name} for {milliseconds / 1000:.1f} s"

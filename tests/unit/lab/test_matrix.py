@@ -10,11 +10,11 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
-from steadfast_matrix.cells import IDLE, SYSTEMS, list_cells
+from steadfast_matrix.cells import IDLE, SYSTEMS, list_cells, list_loaded_cells
 from steadfast_matrix.cluster import SharedCluster, make_example
 from steadfast_matrix.judge import list_failures
 from steadfast_matrix.limits import LIMITS, find_limit, list_all_cells
-from steadfast_matrix.page import PAGE, README, format_result, render_page, render_readme
+from steadfast_matrix.page import PAGE, README, format_range, format_result, render_page, render_readme
 from steadfast_matrix.play import _list_arguments
 from steadfast_matrix.records import RECORDS, Record, Step, load_records, save_record
 from steadfast_matrix.watch import read_holdings
@@ -31,6 +31,7 @@ GOOD: Step = {
     "lost_writes": 0,
 }
 LASTING: Step = {**GOOD, "verdict": "fail", "has_recovered": False, "reasons": ["page: had not come back"]}
+LOAD = {"answers": 9, "failures": 0, "gap_ms": 100, "slowest_ms": 100, "lost": 0}
 RED = {"is_green": False, "message": "web1 does not answer at port 80. Check its firewall"}
 
 
@@ -78,6 +79,29 @@ def test_a_hiccup_holds_only_if_nothing_has_moved() -> None:
     cell = CELLS["router/serving"]
     assert format_result(cell, make_record(steps=[], moves=[])) == "nothing moves"
     assert "FAILED" in format_result(cell, make_record(steps=[], moves=["web2 has taken or lost 192.0.2.10"]))
+
+
+@pytest.mark.parametrize(
+    ("system", "changes", "failure"),
+    [
+        ("keepalived", {"gap_ms": 3900}, "over the budget"),
+        ("tomcat", {"slowest_ms": 3900}, "over the budget"),
+        ("elasticsearch", {"lost": 1}, "has lost 1"),
+        ("redis_cluster", {"lost": 1}, "has lost 1"),
+    ],
+)
+def test_what_the_load_has_seen_fails_a_cell(system: str, changes: dict[str, int], failure: str) -> None:
+    stop = list_loaded_cells(SYSTEMS[system])[0]
+    assert list_failures(stop, make_record(load=LOAD)) == []
+    assert failure in "".join(list_failures(stop, make_record(load={**LOAD, **changes})))
+
+
+def test_a_range_needs_all_its_runs_and_has_the_worse_of_drill_and_load() -> None:
+    power = list_loaded_cells(SYSTEMS["keepalived"])[1]
+    gaps = zip(power.list_runs(), (3000, 3700, 3500))
+    records = {run.name: make_record(load={**LOAD, "gap_ms": gap_ms}) for run, gap_ms in gaps}
+    assert format_range(power, records) == "3.4 to 3.7 s (3.8)"
+    assert format_range(power, dict(list(records.items())[1:])) == "not run"
 
 
 def test_each_limit_names_cells_that_exist() -> None:
