@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import itertools
 import os
 import uuid
 from functools import partial
@@ -23,7 +22,7 @@ _BATCH = 500
 
 
 def main() -> None:
-    """Run the load. One writer uses all shards in turn, so it waits for the one that is down."""
+    """Run the load. The writer repeats a write that has failed, so it waits for the shard that is down."""
     load = Load()
 
     def connect(timeout_s: float) -> RedisCluster:
@@ -37,15 +36,13 @@ def main() -> None:
     _fill(connect(30))
     client = connect(TIMEOUT_S)
     prefix = uuid.uuid4().hex
-    acknowledged = []
+    acknowledged: list[str] = []
 
     def write() -> None:
-        for number in itertools.count():
-            if load.has_ended.wait(PAUSE_S):
-                return
-            request = partial(client.set, f"{prefix}:{number}", bytes(WRITE_BYTES))
-            if load.measure(request, (RedisError, RedisClusterException)):
-                acknowledged.append(f"{prefix}:{number}")
+        while not load.has_ended.wait(PAUSE_S):
+            key = f"{prefix}:{len(acknowledged)}"
+            if load.measure(partial(client.set, key, bytes(WRITE_BYTES)), (RedisError, RedisClusterException)):
+                acknowledged.append(key)
 
     load.run([write], lambda: len(acknowledged) - connect(30).delete(*acknowledged))
 
