@@ -11,6 +11,9 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Any, TypedDict
 
+#: Slower answers are logged, like errors.
+_SLOW_S = 2
+
 
 class Result(TypedDict):
     """What a client has seen between ``ready`` and its end."""
@@ -45,7 +48,10 @@ class Load:
             self._failures.append(time.monotonic())
             sys.stderr.write(f"{time.strftime('%T')} {repr(error)[:300]}\n")
             return False
-        self._answers.append((started, time.monotonic()))
+        ended = time.monotonic()
+        self._answers.append((started, ended))
+        if ended - started > _SLOW_S:
+            sys.stderr.write(f"{time.strftime('%T')} an answer after {ended - started:.1f} s\n")
         return True
 
     def run(self, users: Sequence[Callable[[], None]], count_lost: Callable[[], int] = int) -> None:
