@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ..probe.spec import ADDRESS_KINDS, ProbeOptions, SpecError, parse_run, switch_to_mysql
+from ..profile import Profile
 from .state import Machine, Phase
 from .types import CONTROLLER, Assess, DrillError, Reply, Request
 
@@ -80,10 +81,29 @@ def list_unasked(machine: Machine) -> dict[str, str]:
         dropped = [name for name in profile.service_probes if name in machine.dropped_probes]
         advice = "the client does not reach it. Use another one: -e drill_client=HOST"
         return {**profile.unasked, **dict.fromkeys(dropped, advice)}
-    probes = machine.settings.probes
-    # Nobody knows what a command asks.
-    if any(probe["kind"] == "command" for probe in probes):
-        return {}
+    # A command may ask any port. So the plan names the others, and no verdict depends on them.
+    return {} if _has_command(machine) else _list_unasked_by_user(machine.settings.probes, profile)
+
+
+def describe_gaps(machine: Machine) -> list[str]:
+    """Return the sentences of the plan about what the probes leave out."""
+    profile = machine.cluster.profile
+    if profile and _has_command(machine):
+        names = ", ".join(_list_unasked_by_user(machine.settings.probes, profile))
+        return [f"Not asked, unless your command in drill_probes does that: {names}."] if names else []
+    if unasked := list_unasked(machine):
+        return [f"The outage of {name} is not tested: {reason}." for name, reason in unasked.items()]
+    if not machine.settings.probes and all(probe["kind"] in ADDRESS_KINDS for probe in list_probes(machine)):
+        return ["Only ping is measured. To measure a service, too, name its ports in ha_client_ports."]
+    return []
+
+
+def _has_command(machine: Machine) -> bool:
+    return any(probe["kind"] == "command" for probe in machine.settings.probes or ())
+
+
+def _list_unasked_by_user(all_probes: Sequence[ProbeOptions], profile: Profile) -> dict[str, str]:
+    probes = [probe for probe in all_probes if probe["kind"] != "command"]
     ports = {_get_port(probe) for probe in probes if probe["kind"] not in ADDRESS_KINDS}
     required = [probe for probe in profile.probes if probe["name"] not in profile.optional_probes]
     wanted = [probe for probe in profile.probes if probe["name"] in profile.service_probes] or (
@@ -101,11 +121,6 @@ def list_unasked(machine: Machine) -> dict[str, str]:
 
 def _get_port(probe: ProbeOptions) -> int:
     return probe.get("port") or (443 if probe.get("tls") else 80)
-
-
-def asks_only_address(machine: Machine) -> bool:
-    """Return whether no probe asks a service."""
-    return all(probe["kind"] in ADDRESS_KINDS for probe in list_probes(machine))
 
 
 def request_client_test(machine: Machine, _host: str) -> Request:

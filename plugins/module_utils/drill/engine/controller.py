@@ -15,7 +15,7 @@ from ..probe.spec import format_target
 from ..profile import NO_OUTAGE
 from ..report.formatting import format_seconds
 from ..report.text import format_table
-from .client import asks_only_address, describe_client, list_probes, list_unasked
+from .client import describe_client, describe_gaps, list_probes, list_unasked
 from .gates import DESTROYS_DATA
 from .names import find_missing_names
 from .series import format_title, suggest_word
@@ -62,10 +62,8 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
             f"On {', '.join(profile.processes)}, the process has no unit. The drill gives it one until the next boot, "
             "with its user, command and environment. After a restart, its standard output is in the journal.",
         ]
-    if unasked := list_unasked(machine):
-        lines += ["", *(f"The outage of {name} is not tested: {reason}." for name, reason in unasked.items())]
-    elif not settings.probes and asks_only_address(machine):
-        lines += ["", "Only ping is measured. To measure a service, too, name its ports in ha_client_ports."]
+    if gaps := describe_gaps(machine):
+        lines += ["", *gaps]
     machine.messages.append("\n".join(line.rstrip() for line in lines))
     _check_steps(machine, steps)
     return _begin_step(machine) if settings.may_break else Phase.END

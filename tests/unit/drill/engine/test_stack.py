@@ -8,7 +8,7 @@ from dataclasses import replace
 
 import pytest
 from drill_world import PROFILE, SILENCE, VIP, World
-from module_utils.drill.engine.client import list_unasked
+from module_utils.drill.engine.client import describe_gaps, list_unasked
 from module_utils.drill.engine.controller import find_failure
 from module_utils.drill.engine.machine import begin_clusters, begin_next_cluster
 from module_utils.drill.engine.steps import describe_other_systems, plan_steps
@@ -85,6 +85,12 @@ def test_a_service_that_no_probe_asks_is_not_tested() -> None:
     machine = World(profile=replace(PROFILE, unasked={"dns": "why"}, service_probes=["keys"])).play()
     machine.dropped_probes = ["keys"]
     assert list(list_unasked(machine)) == ["dns", "keys"]
+
+
+def test_the_plan_names_the_ports_that_are_left_to_a_command() -> None:
+    world = World(profile=replace(PROFILE, service_probes=["keys"]))
+    machine = world.play(probes=[{"name": "sql", "kind": "command", "target": "192.0.2.1", "command": ["true"]}])
+    assert "port 7000" in " ".join(describe_gaps(machine))
 
 
 def test_the_last_check_breaks_nothing_and_fails_for_a_cluster_that_has_not_recovered() -> None:
