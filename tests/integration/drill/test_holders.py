@@ -191,13 +191,17 @@ def test_an_address_without_a_holder_times_out(network: Network) -> None:
     assert {sample.outcome.value for sample in samples} <= {"timeout", "pending"}
 
 
-#: answers as a web server, an echo service and an Elasticsearch node
+#: answers as a web server, an echo service, an Elasticsearch node, and a MariaDB without an account for the client
 SERVER = """
-import http.server, socket, threading
+import http.server, socket, socketserver, threading
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.wfile.write(b'HTTP/1.0 200 OK\\r\\n\\r\\n{"status": "green", "master_node": "a"}')
 threading.Thread(target=http.server.ThreadingHTTPServer(("", 80), Handler).serve_forever).start()
+class Database(socketserver.BaseRequestHandler):
+    def handle(self):
+        self.request.sendall(bytes([3, 0, 0, 0, 0xFF]) + (1130).to_bytes(2, "little"))
+threading.Thread(target=socketserver.TCPServer(("", 3306), Database).serve_forever).start()
 echo = socket.socket(type=socket.SOCK_DGRAM)
 echo.bind(("VIP", 80))
 print(flush=True)
@@ -224,8 +228,9 @@ def test_each_kind_that_promises_an_answer_fails_if_the_address_goes_away(networ
         try:
             assert server.stdout
             server.stdout.readline()
-            common = {"target": VIP, "port": 80, "interval_ms": 100}
-            network.start([{"name": kind, "kind": kind, **common} for kind in kinds])
+            common = {"target": VIP, "interval_ms": 100}
+            ports = {**dict.fromkeys(kinds, 80), "mysql": 3306}
+            network.start([{"name": kind, "kind": kind, "port": ports[kind], **common} for kind in kinds])
             assert all(poll(list_outcomes, all, 30, 0.2))
             network.release("a")
             poll(list_outcomes, lambda outcomes: not any(outcomes), 30, 0.2)

@@ -131,9 +131,9 @@ def test_it_loads_clean_and_fits(browser: Any, url: str, report: dict[str, Any],
     )
     assert sticking_out == []
     shown = browser.evaluate("[...document.querySelectorAll('main h2')].map(e => e.textContent)")
-    assert [run["title"] for run in report["runs"]] == [
-        title for title in shown if title in {r["title"] for r in report["runs"]}
-    ]
+    titles = [title for title in shown if title in {run["title"] for run in report["runs"]}]
+    # The failed run comes first.
+    assert titles == ["Crash of the holder", "Clean stop", "Crash of the holder", "Crash of the holder"]
     colours = browser.evaluate(
         "[getComputedStyle(document.body).backgroundColor, getComputedStyle(document.body).color]"
     )
@@ -166,7 +166,7 @@ def test_everything_has_an_accessible_name(browser: Any, url: str, report: dict[
     charts = [name for role, name in seen if role in ("image", "img", "graphics-document")]
     assert len(charts) >= sum(len(run["probes"]) for run in report["runs"])
     assert all(charts)
-    assert "vip-icmp: 530 ms, 106 of 2400 attempts lost" in charts
+    assert "vip-icmp: 0.530 s, 106 of 2400 attempts lost" in charts
     for role in ("heading", "link", "region", "group"):
         names = [name for chromium, name in seen if chromium == role]
         assert names, f"no {role} at all"
