@@ -19,7 +19,8 @@ CI_TEST := $(TEST) ansible-lint short-plays simulation short-fuzz $(INTEGRATION:
 CONTROLLER := ansible-lint plays-oldest plays-newest rendered sanity site
 GATE := $(CHECK) $(CONTROLLER) workflows $(DAEMON) $(INTEGRATION) $(addprefix example-,readme site $(SYSTEMS)) \
 	$(addprefix rehearsal-,readme $(SYSTEMS)) rehearsals \
-	$(MAIN_SCENARIOS:%=oldest-%) $(MAIN_SCENARIOS:%=newest-%) core-heartbeat_interop matrix-sample
+	$(MAIN_SCENARIOS:%=oldest-%) $(MAIN_SCENARIOS:%=newest-%) core-heartbeat_interop matrix-sample \
+	$(foreach kind,el9 ubuntu,$(kind)-heartbeat $(kind)-keepalived)
 LONG_LISTS := $(addprefix long-,$(filter-out heartbeat_devices,$(MAIN_SCENARIOS) $(SIDE_SCENARIOS)))
 ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix core-,$(filter-out heartbeat_interop,$(SIDE_SCENARIOS)) node tutorials) \
@@ -27,6 +28,7 @@ ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(foreach kind,alone verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux \
 	$(addprefix workload-,haproxy postgresql mariadb large_redis java_apps lvs web_stack) \
 	$(addprefix workload-,busy_tomcat mod_jk_recipes elasticsearch_clients) \
+	$(foreach kind,el9 ubuntu,$(addprefix $(kind)-,pacemaker redis_cluster tomcat)) workflow-steps \
 	$(addprefix upgrade-,guide $(SYSTEMS)) rehearsal-web_stack \
 	$(addprefix cloud-,heartbeat keepalived pacemaker) $(addprefix slow-,unit simulation soak fuzz)
 ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
@@ -38,7 +40,7 @@ BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-plays short-fuzz slow-
 ALONE := long-% other-debian-% upgrade-% \
 	$(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux \
 	rehearsal-readme rehearsal-web_stack \
-	$(foreach kind,core oldest newest example rehearsal alone verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
+	$(foreach kind,core oldest newest example rehearsal alone verbs estates machines matrix el9 ubuntu,$(kind)-redis_% $(kind)-elasticsearch)
 
 # One stage, with its output in a file, its progress on the screen, and its result in the log.
 stage.%:
@@ -103,6 +105,15 @@ estates-%: lab ## Check up and adopt clusters of a system that shell scripts hav
 
 machines-%: lab ## The first example of a system with the firewalls and network managers of EL and Ubuntu
 	@$(LAB_PYTEST) tests/machines/test_delivered.py --system $*
+
+el9-%: lab ## The first example of a system on the stand-in for Enterprise Linux 9: make el9-keepalived
+	@$(LAB_PYTEST) tests/machines/test_stand_ins.py -k $@
+
+ubuntu-%: lab ## The same on the stand-in for Ubuntu 24.04
+	@$(LAB_PYTEST) tests/machines/test_stand_ins.py -k $@
+
+workflow-steps: lab ## The steps of the GitHub workflows, on the stand-in for Ubuntu 24.04
+	@$(LAB_PYTEST) tests/machines/test_workflows.py
 
 matrix-%: lab ## Every fault on a system: make matrix-keepalived [TESTS="-k power/serving"]
 	@$(call in_lab,matrix-$*) $(LAB_PYTEST) tests/matrix --system $*

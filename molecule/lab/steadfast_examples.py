@@ -25,6 +25,7 @@ from typing import Any
 
 import yaml
 from steadfast_lab import Lab
+from steadfast_lab.stand_ins import STAND_INS
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
@@ -74,6 +75,8 @@ class Example:
     purpose: str = "example"
     #: Variables beside those of the page. The lab's addresses can be used as in any inventory of the lab.
     variables: Mapping[str, object] = field(default_factory=dict)
+    #: of the machines. Empty for the Debian release that the system needs.
+    release: str = ""
 
     @property
     def system(self) -> str:
@@ -123,7 +126,7 @@ class Example:
     @property
     def uses_ssh(self) -> bool:
         """Whether the operator reaches the nodes by SSH, as the user ``admin`` with sudo."""
-        return self.name == "readme"
+        return self.name == "readme" or self.release in STAND_INS
 
     def build(self) -> None:
         """Boot the machines, and run the playbooks of the page. Raises RuntimeError."""
@@ -143,7 +146,7 @@ class Example:
         topology = {
             "lab": self.lab_name,
             # Debian 12 has no Java for Elasticsearch 9.
-            "release": "trixie" if self.system == "elasticsearch" else "bookworm",
+            "release": self.release or ("trixie" if self.system == "elasticsearch" else "bookworm"),
             "shared": "/srv/shared",
             "nodes": {**nodes, "client": {"groups": ["lab_clients"]}},
         }

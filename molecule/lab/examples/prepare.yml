@@ -22,19 +22,36 @@
           [Install]
           WantedBy=multi-user.target
         mode: "0644"
+      when: &has_no_manager lab_release is not search('stand-in')
 
     - name: Set the route
       ansible.builtin.systemd_service:
         name: default-route
         state: started
         enabled: true
+      when: *has_no_manager
 
-    - name: Install the web server
-      ansible.builtin.apt:
-        name: nginx-light
-        install_recommends: false
-        policy_rc_d: "{{ 101 if example == 'pacemaker' else omit }}"
+    - name: Provide the web server
       when: example in ['readme', 'heartbeat', 'keepalived', 'pacemaker']
+      block:
+        - name: Install it on Debian
+          ansible.builtin.apt:
+            name: nginx-light
+            install_recommends: false
+            policy_rc_d: "{{ 101 if example == 'pacemaker' else omit }}"
+          when: lab_os_family == 'Debian'
+
+        - name: Install it on EL
+          ansible.builtin.dnf:
+            name: nginx
+          when: lab_os_family == 'RedHat'
+
+        - name: Start it, as the package does on Debian
+          ansible.builtin.systemd_service:
+            name: nginx
+            state: started
+            enabled: true
+          when: lab_os_family == 'RedHat' and example != 'pacemaker'
 
     - name: Let an administrator log in by SSH, and use sudo
       when: example_uses_ssh
@@ -43,6 +60,7 @@
           ansible.builtin.apt:
             name: [openssh-server, sudo]
             install_recommends: false
+          when: lab_os_family == 'Debian'
 
         - name: Add the user
           ansible.builtin.user:
@@ -65,5 +83,6 @@
 - name: Build the application
   ansible.builtin.import_playbook: ../../../examples/tomcat_demo/build.yml
   vars:
-    demo_builder: "{{ groups.tomcat | default(['tomcat']) | first }}"
+    # It needs apt.
+    demo_builder: "{{ ('client' if hostvars[groups.tomcat[0]].lab_os_family == 'RedHat' else groups.tomcat[0]) if 'tomcat' in groups else 'tomcat' }}"
     demo_dir: "{{ example_dir }}"

@@ -47,9 +47,9 @@ def find_mirror() -> str:
     """Return the Debian mirror: an http URL that ends in the archive's directory.
 
     It is `STEADFAST_DEBIAN_MIRROR`, else the first archive called `debian` among this machine's own apt sources.
-    Raises `LabError` when neither has one.
+    Ubuntu has none, so there it is the default of mmdebstrap. Raises `LabError` if that is no http URL.
     """
-    url = os.environ.get("STEADFAST_DEBIAN_MIRROR", "") or _read_host_mirror()
+    url = os.environ.get("STEADFAST_DEBIAN_MIRROR", "") or _read_host_mirror() or _read_default_mirror()
     if not url.startswith("http://"):
         raise LabError(
             f"no Debian mirror that the lab could cache ({url or 'none'} in this machine's apt sources); "
@@ -67,6 +67,12 @@ def _read_host_mirror() -> str:
         return ""
     sites = [site.strip().rstrip("/") for site in lines if site.strip().rstrip("/").endswith("/debian")]
     return next((site for site in sites if site.startswith("http://")), sites[0] if sites else "")
+
+
+def _read_default_mirror() -> str:
+    program = shutil.which("mmdebstrap")
+    text = Path(program).read_text(encoding="utf-8") if program else ""
+    return next(iter(re.findall(r"['\"](http://[\w.]+/debian)['\"]", text)), "")
 
 
 def list_allowed_hosts() -> frozenset[str]:

@@ -9,6 +9,7 @@ by all checkouts of the machine.
 
 from __future__ import annotations
 
+import base64
 import contextlib
 import fcntl
 import hashlib
@@ -75,6 +76,8 @@ FILES = {
     "ff02::2\tip6-allrouters\n",
 }
 RECIPE_VERSION = 2
+KEYRING = Path("/usr/share/keyrings/debian-archive-keyring.gpg")
+OLDEST_RELEASE = "bookworm"
 
 
 def list_apt_sources(release: str) -> list[str]:
@@ -106,15 +109,15 @@ def make_image_name(release: str) -> str:
     return f"{REPOSITORY}:{release}-{hashlib.sha256(text.encode()).hexdigest()[:12]}"
 
 
-def _find_keyring(release: str) -> Path:
-    """Return the keyring that verifies the release; the host's own must know the release's key."""
-    directory = Path("/usr/share/keyrings")
-    if not (directory / f"debian-archive-{release}-automatic.gpg").exists():
-        raise LabError(
-            f"the host's debian-archive-keyring does not know Debian {release}; run: "
-            "apt-get update && apt-get install debian-archive-keyring (bookworm: 2023.3+deb12u2 or newer)"
-        )
-    return directory / "debian-archive-keyring.gpg"
+def _has_keys(release: str) -> bool:
+    return (KEYRING.parent / f"debian-archive-{release}-automatic.gpg").exists()
+
+
+def _copy_keyring(engine: Engine, image: str, target: Path) -> Path:
+    """Return a copy of the keyring in an image."""
+    command = ["run", "--rm", "--network", "none", *engine.list_limits(), "--entrypoint", "base64"]
+    target.write_bytes(base64.b64decode(engine.call(*command, image, str(KEYRING))))
+    return target
 
 
 def build_mmdebstrap_command(release: str, target: str, files_root: str, keyring: Path) -> list[str]:
@@ -154,6 +157,10 @@ def ensure_image(engine: Engine, release: str) -> str:
     image = make_image_name(release)
     if engine.has_image(image):
         return image
+    if not _has_keys(OLDEST_RELEASE):
+        raise LabError("this machine lacks the keys of Debian 12; run: apt-get install debian-archive-keyring")
+    # The keyring of Ubuntu 24.04 is older than Debian 13. That of Debian 12 is kept up to date.
+    image_with_keys = "" if _has_keys(release) else ensure_image(engine, OLDEST_RELEASE)
     with lock_builds():
         if engine.has_image(image):
             return image
@@ -163,9 +170,10 @@ def ensure_image(engine: Engine, release: str) -> str:
             # mmdebstrap's apt runs as its own user and must reach the files.
             os.chmod(work, 0o755)
             target = f"{work}/root.tar"
+            keyring = _copy_keyring(engine, image_with_keys, Path(work, KEYRING.name)) if image_with_keys else KEYRING
             with serve_locally(PackageCache()) as proxy:
                 run(
-                    build_mmdebstrap_command(release, target, f"{work}/files", _find_keyring(release)),
+                    build_mmdebstrap_command(release, target, f"{work}/files", keyring),
                     timeout=900,
                     env={"http_proxy": proxy, "TMPDIR": "/var/tmp"},
                 )

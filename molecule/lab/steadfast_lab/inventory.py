@@ -9,7 +9,8 @@ from typing import Any
 
 from . import addresses
 from .identity import Identity
-from .topology import NodePlan, Plan
+from .stand_ins import STAND_INS
+from .topology import CLIENT_GROUP, NodePlan, Plan
 
 POWER_PORT = 8440
 
@@ -67,4 +68,7 @@ def make_inventory(identity: Identity, plan: Plan, engine: str, power_token: str
         "lab_power_token": power_token,
     }
     hosts = {node.name: build_host_vars(identity, node) for node in plan.nodes}
+    if plan.release in STAND_INS:
+        for name in groups.get(CLIENT_GROUP, {}).get("hosts", ()):
+            hosts[name]["lab_os_family"] = "Debian"
     return {"all": {"vars": variables, "hosts": hosts, "children": groups}}

@@ -15,7 +15,7 @@ from typing import Any
 
 import yaml
 
-from . import agent_process, cache, faults, freezer, host, images, other_images, process, state
+from . import agent_process, cache, faults, freezer, host, images, other_images, process, stand_ins, state
 from .engine import Engine, find_engine
 from .errors import LabError, log_progress
 from .fabric import Fabric, list_host_networks, list_namespaces
@@ -60,6 +60,9 @@ def build_lab(root: Path, plan: Plan, base_image: str) -> Lab:
         distribution = other_images.read_distribution(engine, base_image)
         plan = replace(plan, release=distribution.release, os_family=distribution.os_family)
         image = other_images.ensure_image(engine, base_image)
+    elif plan.release in stand_ins.STAND_INS:
+        plan = replace(plan, os_family=stand_ins.STAND_INS[plan.release].os_family)
+        image = stand_ins.ensure_image(engine, plan.release)
     else:
         image = images.ensure_image(engine, plan.release)
     with state.lock_lab(identity):
@@ -106,8 +109,8 @@ def _start_lab(identity: Identity, engine: Engine, lab_state: LabState) -> None:
     containers = {
         name: labels for name, labels in containers.items() if labels.get(CHECKOUT_LABEL) == identity.checkout
     }
-    wanted = {identity.container(node.name) for node in lab_state.plan.nodes}
-    stray = [name for name in containers if name not in wanted or engine.read_image_name(name) != lab_state.image]
+    wanted = {identity.container(node.name): machines.choose_image(node) for node in lab_state.plan.nodes}
+    stray = [name for name in containers if engine.read_image_name(name) != wanted.get(name)]
     if stray:
         log_progress(f"removing {', '.join(stray)} of an earlier run")
         engine.remove(stray)

@@ -9,7 +9,7 @@ import time
 import uuid
 from pathlib import Path
 
-from . import process, realtime, weight
+from . import images, process, realtime, stand_ins, weight
 from .engine import Engine
 from .entering import BYTECODE, LIBRARIES, SCRIPTS
 from .errors import LabError, log_progress
@@ -18,11 +18,10 @@ from .fork_client import find_ansible_parent
 from .identity import CHECKOUT_LABEL, LAB_LABEL, Identity
 from .run import run
 from .state import LabState
-from .topology import NodePlan
+from .topology import CLIENT_GROUP, NodePlan
 
 PACKAGE_PORT = 3142
 BOOT_SECONDS = 90.0
-CLIENT_GROUP = "lab_clients"
 # Runs in the machine's mount and pid namespaces before init starts. It unmounts the engine's files, because a mounted
 # file cannot be replaced atomically. It sets a new boot id, as after a real power cycle (systemd-nspawn does the same).
 PREBOOT = """
@@ -83,7 +82,13 @@ class Machines:
         """Make the machine's disk: a container that has not been started yet."""
         labels = {CHECKOUT_LABEL: self.identity.checkout, LAB_LABEL: self.identity.lab, "org.steadfast.node": node.name}
         volumes = {} if self.state.plan.is_twin else self._make_volumes()
-        self.engine.create(self.identity.container(node.name), self.state.image, node.hostname, labels, volumes)
+        self.engine.create(self.identity.container(node.name), self.choose_image(node), node.hostname, labels, volumes)
+
+    def choose_image(self, node: NodePlan) -> str:
+        """Return the image of a machine. The client of stand-ins is plain Debian: it needs tools that they lack."""
+        if self.state.plan.release in stand_ins.STAND_INS and CLIENT_GROUP in node.groups:
+            return images.make_image_name(stand_ins.BASE_RELEASE)
+        return self.state.image
 
     def _make_volumes(self) -> dict[str, str]:
         # The fork server and the bytecode cache, for Ansible's connection.

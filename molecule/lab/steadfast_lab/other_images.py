@@ -97,18 +97,19 @@ def ensure_image(engine: Engine, base: str) -> str:
     with images.lock_builds():
         if not engine.has_image(image):
             log_progress(f"building the node image from {base} (once per machine) …")
-            _build_image(engine, base, image)
+            with tempfile.TemporaryDirectory() as directory:
+                images.write_files(Path(directory))
+                build_image(engine, base, image, SETUP, Path(directory, "etc"))
     return image
 
 
-def _build_image(engine: Engine, base: str, image: str) -> None:
+def build_image(engine: Engine, base: str, image: str, script: str, directory: Path) -> None:
+    """Make an image of ``base``: copy a directory into its root, and run a shell script. Raises LabError."""
     container = f"steadfast-image-{uuid.uuid4().hex[:12]}"
     options = ["--network", "host", "--user", "root", *engine.list_limits(), "--entrypoint", "/bin/sh"]
-    engine.call("create", "--name", container, *options, base, "-ec", SETUP)
+    engine.call("create", "--name", container, *options, base, "-ec", script)
     try:
-        with tempfile.TemporaryDirectory() as directory:
-            images.write_files(Path(directory))
-            engine.call("cp", f"{directory}/etc", f"{container}:/")
+        engine.call("cp", str(directory), f"{container}:/")
         engine.call("start", "--attach", container, timeout=1800)
         engine.call("commit", "--change", "ENTRYPOINT []", container, image, timeout=300)
     finally:

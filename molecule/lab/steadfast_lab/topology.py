@@ -28,11 +28,12 @@ from .addresses import Network
 from .errors import LabError
 from .identity import LAB_NAME
 
-RELEASES = ("bookworm", "trixie")
+RELEASES = ("bookworm", "trixie", "el9-stand-in", "ubuntu-stand-in")
 NODE_NAME = re.compile(r"[a-z]([a-z0-9-]{0,29}[a-z0-9])?")
 HOST_NAME = re.compile(r"[A-Za-z0-9]([A-Za-z0-9.-]{0,61}[A-Za-z0-9])?")
 GROUP_NAME = re.compile(r"[a-z_][a-z0-9_]*")
 NETWORK_NAME = re.compile(r"[a-z][a-z0-9]{0,11}")
+CLIENT_GROUP = "lab_clients"
 RESERVED = {"router", "all", "localhost"}
 
 

@@ -50,7 +50,7 @@ def parse_arguments(words: Sequence[str]) -> argparse.Namespace:
     parser.add_argument("--inventory", type=parse_path, required=True, help="a file or a directory, as for Ansible")
     parser.add_argument("--playbook", type=parse_path, help="default: steadfast.ha.site")
     parser.add_argument("--from", dest="revision", help="build this git revision first, and watch the change from it")
-    parser.add_argument("--release", choices=RELEASES, default=RELEASES[0], help="the Debian of the machines")
+    parser.add_argument("--release", choices=RELEASES, default=RELEASES[0], help="a Debian release, or a stand-in")
     parser.add_argument("--image", default="", help="a container image in place of that Debian")
     parser.add_argument("--report-dir", type=parse_path, default=find_checkout_root() / "build" / "rehearsal")
     parser.add_argument("--only-runs", action="store_true", help="end after the second run")

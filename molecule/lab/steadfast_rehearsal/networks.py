@@ -14,8 +14,7 @@ from typing import Union
 from steadfast_lab import addresses as lab_addresses
 from steadfast_lab.addresses import Network
 from steadfast_lab.errors import LabError
-from steadfast_lab.nodes import CLIENT_GROUP
-from steadfast_lab.topology import HOST_NAME, CablePlan, NetworkPlan, NodePlan
+from steadfast_lab.topology import CLIENT_GROUP, HOST_NAME, CablePlan, NetworkPlan, NodePlan
 
 from .settings import FILE_NAME, NetworkSetting
 from .survey import Host, is_address

@@ -14,6 +14,7 @@ from importlib.metadata import version
 from pathlib import Path
 
 from steadfast_lab import Lab
+from steadfast_lab.stand_ins import STAND_INS
 
 from .sandbox import COLLECTIONS, Sandbox
 from .settings import FILE_NAME, Settings
@@ -45,6 +46,7 @@ def list_differences(plan: TwinPlan, lab: Lab, settings: Settings, replaced: Map
     return [
         f"The machines are new containers of {lab.state.plan.release}. They have no data, and none of your software "
         "but what your playbooks install.",
+        *_describe_stand_in(lab.state.plan.release),
         f"They share the processors, the memory, the clock and Linux {platform.release()} of one machine, and their "
         "facts say so. They have no disks, no watchdog and no SELinux.",
         "Kernel settings outside of net.* have no effect. Plain files stand in for the usual ones, and for those in "
@@ -82,3 +84,12 @@ def write_report(
         report["verdict"] = "fail"
     reports.write_report(str(directory), report)
     return str(reports.render_text(report))
+
+
+def _describe_stand_in(release: str) -> list[str]:
+    if release not in STAND_INS:
+        return []
+    return [
+        f"They only stand in for {STAND_INS[release].title}: they have its names, paths and defaults, and the programs "
+        "of Debian 12. They prove no version of a program, and no name of a package."
+    ]

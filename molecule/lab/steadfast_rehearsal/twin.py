@@ -148,8 +148,11 @@ def _format_login(host: Host, plan: TwinPlan, public_key: str) -> str:
         _format_writing("/etc/ssh/sshd_config.d/twin.conf", f"{ports}AuthorizedKeysCommand /bin/echo {public_key}\n"),
         _format_writing("/etc/ssh/sshd_config.d/twin.conf", "AuthorizedKeysCommandUser nobody\n"),
         "install 'openssh-server sudo' 'openssh-server sudo'",
-        "if command -v dnf; then systemctl enable --now sshd; fi",
+        "if command -v dnf; then systemctl enable sshd && systemctl restart sshd; fi",
     ]
+    for port in sorted(set(host.ports) - {22}):
+        opening = f"firewall-cmd --add-port={port}/tcp"
+        lines.append(f"if systemctl is-active firewalld; then {opening} && {opening} --permanent; fi")
     for user in sorted({user or ACCOUNT for user in host.users} - {"root"}):
         quoted = shlex.quote(user)
         lines.append(f"id {quoted} || useradd --create-home --shell /bin/bash --password '*' {quoted}")

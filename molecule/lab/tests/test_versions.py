@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 #: System -> a command that prints the version, and the pattern of its parts.
 VERSIONS = {
-    "heartbeat": ("/usr/local/sbin/hbctl status --json", r'"version": *"(\d+\.\d+\.\d+)'),
+    "heartbeat": ("hbctl status --json", r'"version": *"(\d+\.\d+\.\d+)'),
     "keepalived": ("keepalived --version 2>&1", r"Keepalived v([\d.]+)"),
     "pacemaker": ("pacemakerd --version", r"Pacemaker ([\d.]+)"),
     "redis_cluster": (

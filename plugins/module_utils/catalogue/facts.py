@@ -157,6 +157,12 @@ class Machine(TypedDict):
     sysctl: dict[str, str]
     #: when automatic updates are installed, or ''
     update_time: str
+    #: the units of its members that needrestart restarts after each run of apt
+    needrestart_units: list[str]
+    #: the same for automatic updates: unit -> the package whose update restarts it
+    updated_packages: dict[str, str]
+    #: the names of members that cloud-init takes out of /etc/hosts at the next boot
+    lost_names: list[str]
     #: the clock of the host when the reading began and ended. The controller subtracts its own.
     clock: list[float]
     #: each of ``Member.units`` -> whether it starts at boot

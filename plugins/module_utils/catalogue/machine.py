@@ -15,6 +15,7 @@ from typing import Any, TypedDict
 
 from ..host import systemd
 from ..host.certificates import Expiry, read_expiry
+from ..host.cloud_init import rewrites_hosts_file
 from ..host.files import read_text
 from ..host.firewall_text import judge_port
 from ..host.inspection import Node
@@ -22,6 +23,7 @@ from ..host.machine import list_update_timers, read_machine_id
 from ..host.network import read_links, resolve_name
 from ..host.packet_filter import Verdict, choose_worst, judge_stranger, read_tables
 from ..host.process import Run
+from ..host.restarts import read_restarts
 from ..host.service_config import TEST_COMMANDS, run_config_tests
 from ..host.start_programs import read_unsafe_services
 from .exposure import QNETD, Exposure
@@ -92,6 +94,8 @@ def read_machine(node: Node, members: Sequence[MemberQuery], *, has_slow_part: b
     hypervisor = run(["systemd-detect-virt", "--vm"])[1].strip()
     running = [member for member in members if member["pid"]]
     services = {name for member in running for name in member["services"]}
+    units = {unit for member in running for unit in member["units"]}
+    needrestart_units, updated_packages = read_restarts(run, units, services)
     return {
         "hostname": os.uname().nodename,
         "physical_id": read_machine_id(),
@@ -106,6 +110,9 @@ def read_machine(node: Node, members: Sequence[MemberQuery], *, has_slow_part: b
             for path in glob.glob(f"/proc/sys/{pattern}")
         },
         "update_time": _read_update_time(run),
+        "needrestart_units": needrestart_units,
+        "updated_packages": updated_packages,
+        "lost_names": _list_lost_names(members),
         "starts_at_boot": {unit: systemd.starts_at_boot(run, unit) for member in members for unit in member["units"]},
         "changed_files": {str(member["pid"]): _list_changed_files(run, member) for member in running},
         "certificates": _read_certificates(run, members),
@@ -188,6 +195,19 @@ def _read_update_time(run: Run) -> str:
     )
 
 
+def _list_lost_names(members: Sequence[MemberQuery]) -> list[str]:
+    """Return the names in our block of /etc/hosts and those of peers, unless a template of cloud-init has them."""
+    if not rewrites_hosts_file():
+        return []
+    text = read_text("/etc/hosts")
+    block = "".join(re.findall(r"(?ms)^# BEGIN [^\n]*steadfast.*?^# END", text))
+    peers = {peer for member in members for peer in member["peers"]}.intersection(
+        re.sub(r"(?m)#.*|^\S+", "", text).split()
+    )
+    templates = " ".join(map(read_text, glob.glob("/etc/cloud/templates/hosts.*"))).split()
+    return sorted({*peers, *re.findall(r"(?m)^[\da-f.:]+\s+(\S+)", block)} - {*templates, os.uname().nodename})
+
+
 def _list_changed_files(run: Run, member: MemberQuery) -> list[str]:
     changed = []
     with contextlib.suppress(OSError, IndexError):  # The process has ended.
@@ -201,7 +221,10 @@ def _list_changed_files(run: Run, member: MemberQuery) -> list[str]:
             path for path in member["paths"] if os.path.exists(path) and read_at < os.path.getmtime(path) <= time.time()
         ]
         program = os.readlink(f"/proc/{member['pid']}/exe")
-        changed += [program.removesuffix(" (deleted)")] if program.endswith(" (deleted)") else []
+        libraries = re.findall(r"(?m) (/usr/lib\S+\.so\S* \(deleted\))$", read_text(f"/proc/{member['pid']}/maps"))
+        # One is enough to ask for the restart.
+        replaced = [path for path in (program, *sorted(libraries)) if path.endswith(" (deleted)")]
+        changed += [path.removesuffix(" (deleted)") for path in replaced[:1]]
     return changed
 
 

@@ -71,6 +71,7 @@ MULTIPATHD = "multipathd.service"
 TIMERS = {"Debian": ["apt-daily-upgrade.timer"], "RedHat": ["dnf-automatic.timer", "dnf-automatic-install.timer"]}
 DROP_IN = "/etc/systemd/system/{}.d/steadfast.conf"
 APT = "/etc/apt/apt.conf.d/99steadfast-node"
+NEEDRESTART = "/etc/needrestart/conf.d/steadfast.conf"
 
 #: ends the pattern of a directory for semanage fcontext
 SUBTREE_PATTERN = "(/.*)?"

@@ -37,6 +37,10 @@ def drop_unknown(machine: Machine, pending: Collection[str]) -> Machine:
         known["closed_ports"] = {}
     if "updates" in pending:
         known["update_time"] = ""
+    if "needrestart" in pending:
+        known["needrestart_units"] = []
+    if "hosts" in pending:
+        known["lost_names"] = []
     if "time" in pending:
         known["clock"] = [math.inf, -math.inf]
     return known

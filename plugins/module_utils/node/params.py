@@ -18,6 +18,7 @@ from .firewall_types import FirewallParams, MemberPorts, Opening
 from .layout import FIREWALL_DROP_IN, FIREWALL_TOOL, FIREWALL_UNIT_PATH, UNITS
 from .prerequisites.hosts import is_address, list_needed_names
 from .prerequisites.managers import list_devices
+from .prerequisites.needrestart import parse_unit
 from .prerequisites.services import MODES
 from .state_types import Needs, Network
 from .types import DiskParams, IdentityParams, NeedsParams, NetworkParams, Params, ServiceParams, SharedDisk
@@ -48,7 +49,7 @@ class PlayInput(TypedDict):
     #: see ``Params``
     scope: list[str]
     #: system -> its ``__SYSTEM_needs``: sysctl, selinux_booleans, selinux_ports, selinux_contexts, selinux_rules, time,
-    #: watchdog, the addresses that it sends from, the targets and vips that add more such sources, firewall (see
+    #: units, watchdog, the addresses that it sends from, the targets and vips that add more such sources, firewall (see
     #: ``_FirewallNeeds``), the names (or addresses) by which it finds members, and own_name if it looks that up
     needs: dict[str, Variables]
     #: system -> the members, for each cluster of this host
@@ -350,6 +351,8 @@ def _parse_role_needs(role: str, declared: Variables) -> Needs:
         needs["time"] = ["chrony"]
     if _to_bool(role, declared.get("watchdog")):
         needs["watchdog"] = ["softdog"]
+    if units := sorted(set(filter(None, map(parse_unit, declared.get("units") or ())))):
+        needs["units"] = units
     # A system may also give host names.
     entries = [*_to_list(declared.get("addresses")), *declared.get("sources", ())]
     sources = [str(entry).partition("/")[0] for entry in entries]

@@ -18,7 +18,7 @@ from .state_types import PlannedChange
 from .types import Config, NodeCluster, Params
 
 #: A change of these needs no health check afterwards.
-_WITHOUT_HEALTH_CHECK = (*UNRECORDED, "hostname", "hosts", "ssh", "needs")
+_WITHOUT_HEALTH_CHECK = (*UNRECORDED, "hostname", "hosts", "ssh", "needrestart", "needs")
 
 
 class Details(TypedDict):

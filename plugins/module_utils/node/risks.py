@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from ..catalogue.exposure import QNETD
 from ..catalogue.finding import Finding
-from ..catalogue.rules import machines
+from ..catalogue.rules import machines, other_owners
 from ..catalogue.rules.exposures import build_rules, judge_port
 from .gates import NO_CLIENT_SOURCES
 from .member_ports import judge_exposure
@@ -26,7 +26,7 @@ def find_risks(cluster: NodeCluster) -> list[Finding]:
     }
     largest = sorted(sorted(group) for group in groups if not any(group < other for other in groups))
     shared = [finding for members in largest for finding in _check_members(cluster, members)]
-    return [*shared, *_check_client_sources(cluster), *_check_qnetd(cluster)]
+    return [*shared, *_check_client_sources(cluster), *_check_qnetd(cluster), *_check_hosts_file(cluster)]
 
 
 def _check_members(cluster: NodeCluster, members: list[str]) -> list[Finding]:
@@ -41,6 +41,16 @@ def _check_members(cluster: NodeCluster, members: list[str]) -> list[Finding]:
         *map(machines.ONE_MACHINE.complete, machines.find_shared_machines(physical_ids)),
         *map(machines.SIMULTANEOUS_UPDATES.complete, machines.find_equal_update_times(update_times)),
     ]
+
+
+def _check_hosts_file(cluster: NodeCluster) -> Iterator[Finding]:
+    """Once the block is written, the rules of a system name this."""
+    for host, config in cluster.configs.items():
+        rows = cluster.values[host]["wanted"].get("hosts", {}).get("rows")
+        is_new = "hosts" in config["changes"] or not cluster.params[host]["clusters"]
+        if rows and is_new and cluster.states[host]["is_hosts_file_rewritten"]:
+            names = sorted({row.split()[1] for row in rows})
+            yield other_owners.HOSTS_FILE_REWRITTEN.complete(other_owners.describe_lost_names(host, names))
 
 
 def _check_client_sources(cluster: NodeCluster) -> Iterator[Finding]:

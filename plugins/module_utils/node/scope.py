@@ -10,7 +10,7 @@ from ..pipeline.types import Variables
 from .types import Params, State
 
 #: What a system needs of its machine, and the user's additions to that. The role node makes these on request, too.
-SETTINGS = ("hosts", "firewall", "time", "sysctl", "watchdog", "selinux", "needs")
+SETTINGS = ("hosts", "firewall", "time", "sysctl", "watchdog", "selinux", "needrestart", "needs")
 CHORES = ("network", "hostname", "ssh", "disks", "iscsi", "packages", "services", "updates")
 #: prerequisite -> the variables that ask for it
 VARIABLES = {

@@ -18,10 +18,12 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 
 from ..host import listeners, network, packet_filter, systemd
+from ..host.cloud_init import rewrites_hosts_file
 from ..host.files import read_text
 from ..host.machine import list_update_timers, read_machine_id
 from ..host.packages import detect_os_family, find_missing
 from ..host.process import Run
+from ..host.restarts import has_needrestart
 from ..host.selinux import has_selinux, read_path_aliases
 from ..trust.commands import PATH
 from . import apply, host_firewall, layout
@@ -35,7 +37,7 @@ _LOOPBACK = re.compile(r"(::ffff:)?127\.|::1$")
 _TIMERS = [timer for timers in layout.TIMERS.values() for timer in timers]
 #: prerequisite -> the patterns of its files, and its units
 _FILES_AND_UNITS: dict[str, tuple[Iterable[str], Iterable[str]]] = {
-    "always": ([layout.HOSTNAME, layout.HOSTS, *layout.FIREWALL_FILES], [layout.FIREWALL_UNIT]),
+    "always": ([layout.HOSTNAME, layout.HOSTS, layout.NEEDRESTART, *layout.FIREWALL_FILES], [layout.FIREWALL_UNIT]),
     "ssh": ([layout.KEY, layout.HOST_KEY, layout.AUTHORIZED, layout.KNOWN_HOSTS], []),
     "network": ([pattern for patterns in layout.PATTERNS.values() for pattern in patterns], layout.UNITS.values()),
     "time": (dict(layout.CHRONY.values()).values(), [*dict(layout.CHRONY.values()), *layout.OTHER_DAEMONS]),
@@ -81,6 +83,8 @@ def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> Reading:
         "is_container": os.path.exists("/run/systemd/container"),
         "machine_id": read_machine_id(),
         "has_automatic_updates": bool(list_update_timers(run)),
+        "has_needrestart": has_needrestart(),
+        "is_hosts_file_rewritten": rewrites_hosts_file(),
         "has_selinux": has_selinux(),
         "programs": [program for program in _PROGRAMS if shutil.which(program, path=PATH)],
         "files": {path: apply.read_file(path) for path in paths},

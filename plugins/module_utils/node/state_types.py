@@ -41,6 +41,8 @@ class Needs(TypedDict, total=False):
     watchdog: list[str]
     #: what it sends from, beside the first address of each interface
     addresses: list[str]
+    #: what only the cluster may restart
+    units: list[str]
 
 
 class Link(TypedDict):
@@ -158,6 +160,9 @@ class Reading(_OptionalState):
     #: equal for hosts on one physical machine, as far as they can see that
     machine_id: str
     has_automatic_updates: bool
+    has_needrestart: bool
+    #: by cloud-init, at each boot
+    is_hosts_file_rewritten: bool
     has_selinux: bool
     programs: list[str]
     #: path -> text

@@ -154,6 +154,12 @@ class WatchdogWanted(TypedDict, total=False):
     module: str
 
 
+class NeedrestartWanted(TypedDict, total=False):
+    """The units that needrestart must leave alone."""
+
+    units: list[str]
+
+
 class IscsiWanted(TypedDict, total=False):
     """The iSCSI sessions."""
 
@@ -190,6 +196,7 @@ class Wanted(TypedDict, total=False):
     packages: dict[str, bool]
     services: dict[str, str]
     updates: UpdatesWanted
+    needrestart: NeedrestartWanted
     needs: dict[str, Needs]
 
 

@@ -67,6 +67,8 @@ def _drop_needs(recorded: Wanted, system: str) -> Wanted:
         "sysctl": _drop_settings(recorded.get("sysctl", {}), leaving_needs.get("sysctl", {}), sysctl),
         "selinux": _drop_settings(recorded.get("selinux", {}), leaving_needs.get("selinux", {}), selinux),
     }
+    units = sorted({unit for other in needs.values() for unit in other.get("units", ())})
+    wanted["needrestart"] = {"units": units} if units else {}
     only_own = set(leaving_needs).difference(*needs.values())
     if "time" in only_own and not recorded.get("time", {}).get("is_chrony"):
         wanted["time"] = {}

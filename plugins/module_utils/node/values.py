@@ -289,6 +289,8 @@ def _merge_needs(params: Params, state: State) -> Wanted:
         # The clock of a container is that of its host.
         if state["is_container"]:
             needs.pop("time", None)
+        if not state["has_needrestart"]:
+            needs.pop("units", None)
         if needs and system not in params["ignored_systems"]:
             needs_by_system[system] = needs
     role_needs = params["own_needs"]
@@ -303,6 +305,8 @@ def _merge_needs(params: Params, state: State) -> Wanted:
         servers = params["time_servers"]
         max_offset = params["time_max_offset"]
         wanted["time"] = {"is_chrony": "time" in role_needs, "servers": servers, "max_offset": max_offset}
+    if units := sorted({unit for needs in all_needs for unit in needs.get("units", ())}):
+        wanted["needrestart"] = {"units": units}
     modules = [module for needs in all_needs for module in needs.get("watchdog", ())]
     if modules and ("watchdog" in role_needs or "watchdog" in state["record"] or not state["watchdog"]["has_device"]):
         wanted["watchdog"] = {"module": modules[-1]}

@@ -2,9 +2,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Installs cluster_packages. A package must not start a daemon that has no configuration yet.
+# Installs cluster_packages. A package must not start a daemon that has no configuration yet, nor restart one that runs.
 - name: Install packages on Debian
   when: ansible_facts['os_family'] == 'Debian'
+  environment:
+    NEEDRESTART_SUSPEND: "1"
   block:
     - name: Install packages without starting them
       ansible.builtin.apt: &apt
@@ -23,6 +25,15 @@
 
 - name: Install packages on EL
   when: ansible_facts['os_family'] == 'RedHat'
-  ansible.builtin.dnf:
-    name: "{{ cluster_packages }}"
-    state: "{{ cluster_package_state | default('present') }}"
+  block:
+    - name: Install packages without restarting them
+      ansible.builtin.dnf:
+        name: "{{ cluster_packages }}"
+        state: "{{ cluster_package_state | default('present') }}"
+      environment:
+        # With it, the scripts of packages cannot reach systemd.
+        SYSTEMD_OFFLINE: "1"
+
+    - name: Let systemd read the units of the packages
+      ansible.builtin.systemd_service:
+        daemon_reload: true

@@ -42,6 +42,8 @@
       ansible.builtin.apt:
         deb: "{{ __elasticsearch_config.download }}"
         policy_rc_d: 101
+      environment:
+        NEEDRESTART_SUSPEND: "1"
       when: not __cluster_files.validation.is_installed
 
 - name: Install the package on EL
@@ -50,4 +52,7 @@
     enablerepo: "{{ ['steadfast-elasticsearch'] if elasticsearch_install == 'repository' else [] }}"
     # The role has compared that file with its checksum, and has not imported a key for it.
     disable_gpg_check: "{{ elasticsearch_install == 'package' }}"
+  environment:
+    # With it, the scripts of packages cannot reach systemd.
+    SYSTEMD_OFFLINE: "1"
   when: __cluster_host.state.os_family == 'RedHat' and not __cluster_files.validation.is_installed

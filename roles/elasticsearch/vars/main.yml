@@ -8,6 +8,7 @@ __elasticsearch_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars
 # What the system needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
 __elasticsearch_names: ["{{ elasticsearch_address }}", "{{ elasticsearch_transport_address }}"]
 __elasticsearch_needs:
+  units: ["{{ elasticsearch_service_name }}"]
   sysctl: "{{ elasticsearch_sysctl }}"
   selinux_rules: "{{ __elasticsearch_distribution.selinux_rules }}"
   targets: ["{{ elasticsearch_transport_address }}"]

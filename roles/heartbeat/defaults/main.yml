@@ -88,7 +88,7 @@ heartbeat_config_dir: /etc/ha.d
 heartbeat_unit_dir: /etc/systemd/system
 heartbeat_service_name: heartbeat
 heartbeat_zipapp_path: /usr/local/lib/steadfast/heartbeat.pyz
-heartbeat_hbctl_path: /usr/local/sbin/hbctl
+heartbeat_hbctl_path: "{{ '/usr/sbin' if ansible_facts.os_family | default('') == 'RedHat' else '/usr/local/sbin' }}/hbctl"
 heartbeat_classic_tools: auto
 heartbeat_python: /usr/bin/python3
 heartbeat_user: hacluster

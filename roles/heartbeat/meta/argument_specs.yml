@@ -521,8 +521,8 @@ argument_specs:
         description: Where the daemon goes.
       heartbeat_hbctl_path:
         type: path
-        default: /usr/local/sbin/hbctl
-        description: Where the command C(hbctl) goes.
+        default: "{{ '/usr/sbin' if ansible_facts.os_family | default('') == 'RedHat' else '/usr/local/sbin' }}/hbctl"
+        description: Where the command C(hbctl) goes. On EL, sudo does not look in C(/usr/local).
       heartbeat_classic_tools:
         type: str
         default: auto

@@ -10,6 +10,8 @@ __heartbeat_node: "{{ __cluster_files.validation }}"
 __heartbeat_names: "{{ (heartbeat_link_addresses.values() | list + heartbeat_links | map(attribute='peer_addresses', default=[]) | list) | flatten }}"
 __heartbeat_needs:
   watchdog: "{{ heartbeat_watchdog in ['/dev/watchdog', '/dev/watchdog0'] }}"
+  # A restart of networkd removes the VIPs.
+  units: "{{ [heartbeat_service_name, 'systemd-networkd'] + heartbeat_vip_groups | map(attribute='services', default=[]) | flatten }}"
   addresses: "{{ heartbeat_link_addresses.values() | flatten }}"
   firewall:
     multicast: "{{ 'mcast' in heartbeat_links | map(attribute='type', default='') }}"

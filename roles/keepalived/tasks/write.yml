@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Install the version in keepalived_version
-  ansible.builtin.package:
-    name: "{{ __keepalived_config.packages[0] }}"
+  ansible.builtin.include_tasks: "{{ role_path | dirname }}/cluster/tasks/install_packages.yml"
+  vars:
+    cluster_packages: "{{ __keepalived_config.packages[:1] }}"
   when: keepalived_version | length > 0
 
 - name: Keep a dated copy of a file that this role did not write

@@ -14,6 +14,8 @@ __keepalived_vip_entries: >-
   {{ (keepalived_instances | map(attribute='addresses', default=[]) | list + keepalived_instances | map(attribute='excluded_addresses', default=[]) | list)
      | flatten }}
 __keepalived_needs:
+  # A restart of networkd removes the VIPs.
+  units: "{{ [keepalived_service_name, 'systemd-networkd'] + keepalived_scripts | map(attribute='service', default='') | list }}"
   addresses: "{{ keepalived_addresses.values() | flatten }}"
   vips: >-
     {{ (__keepalived_vip_entries | select('string') | list + __keepalived_vip_entries | map(attribute='ip', default='') | map('string') | list)

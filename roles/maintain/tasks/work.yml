@@ -11,6 +11,17 @@
     - name: Include your tasks
       ansible.builtin.include_tasks: "{{ __maintain_settings.tasks_file }}"
 
+- name: Restart those units of the clusters that use a replaced library, if needrestart is installed
+  ansible.builtin.command:
+    argv: [needrestart, -l, -r, a]
+    removes: /etc/needrestart/conf.d/steadfast.conf
+  environment:
+    STEADFAST_IS_DRAINED: "1"
+    DEBIAN_FRONTEND: noninteractive
+  register: __maintain_restarts
+  changed_when: "'Restarting services' in __maintain_restarts.stdout ~ __maintain_restarts.stderr | default('')"
+  when: not maintain_reboot | bool
+
 - name: Reboot the node
   ansible.builtin.reboot:
     msg: Reboot by steadfast.ha.maintain

@@ -8,6 +8,7 @@ __mod_jk_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('mod_j
 __mod_jk_needs: >-
   {{ __mod_jk_own_needs | combine(__mod_jk_selinux if mod_jk_manage_selinux | bool else {}) if inventory_hostname in mod_jk_members else {} }}
 __mod_jk_own_needs:
+  units: ["{{ mod_jk_layout.service_name | default(__mod_jk_distribution.layout.service_name) }}"]
   sysctl: "{{ mod_jk_sysctl }}"
   firewall:
     client_ports: "{{ __mod_jk_site_ports }}"

@@ -18,6 +18,8 @@ __pacemaker_needs:
   # Without it, stopping a VIP removes all later addresses of its subnet.
   sysctl: {net.ipv4.conf.all.promote_secondaries: 1}
   addresses: "{{ pacemaker_addresses }}"
+  # A restart of networkd removes the VIPs.
+  units: [corosync, corosync-qdevice, pacemaker, sbd, systemd-networkd]
   firewall:
     optional_openings: [pcsd]
     has_services: "{{ pacemaker_web_servers | length > 0 }}"

@@ -25,6 +25,7 @@ __tomcat_sources:
   # Java and Apache look it up at their start.
   own_name: "{{ ansible_facts.nodename | default('') }}"
 __tomcat_own_needs:
+  units: ["{{ tomcat_service_name }}@*"]
   # systemd reads the environment file of each instance there. The policy of EL does not let it read var_lib_t.
   selinux_contexts: "{{ {tomcat_base_dir: 'usr_t'} }}"
   selinux_rules: "{{ __tomcat_distribution.selinux_rules }}"

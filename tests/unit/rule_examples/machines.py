@@ -11,6 +11,9 @@ from typing import Any
 CHANGES: dict[str, Callable[[int], dict[str, Any]]] = {
     "one-machine": lambda _number: {"physical_id": "rack-1"},
     "simultaneous-updates": lambda _number: {"update_time": "06:00"},
+    "hosts-file-rewritten": lambda _number: {"lost_names": ["db1"]},
+    "restarted-by-needrestart": lambda _number: {"needrestart_units": ["nginx.service"]},
+    "restarted-by-updates": lambda _number: {"updated_packages": {"nginx.service": "nginx"}},
     "clocks-differ": lambda number: {"clock": [number * 9.0, number * 9.0]},
     "mtus-differ": lambda number: {"mtus": {"eth0": 1500 - number}},
     "cloned-machine": lambda _number: {"machine_id": "clone"},

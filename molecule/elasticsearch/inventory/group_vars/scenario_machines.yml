@@ -9,7 +9,8 @@ elasticsearch_cluster_name: imooc-es-cluster
 elasticsearch_version: "{{ scenario_archive.version }}"
 elasticsearch_install: archive
 elasticsearch_source: "{{ scenario_source }}"
-elasticsearch_java_packages: ["openjdk-{{ '21' if lab_release == 'trixie' else '17' }}-jre-headless"]
+elasticsearch_java_packages:
+  - "{{ 'java-21-openjdk-headless' if lab_os_family == 'RedHat' else 'openjdk-17-jre-headless' if lab_release == 'bookworm' else 'openjdk-21-jre-headless' }}"
 # Three ways to set lab_addresses.service.
 elasticsearch_address: "{{ {'node2': '_eth0_', 'node3': '0.0.0.0'}[inventory_hostname] | default(lab_addresses.service) }}"
 elasticsearch_client_sources: ["{{ hostvars.client.lab_addresses.service }}"]

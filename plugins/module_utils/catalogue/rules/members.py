@@ -225,7 +225,8 @@ RULES: Sequence[Rule[Any, Any]] = (
         check=_check_changed_files,
         title="A process is older than its files",
         consequence="The next restart is the first test of these files",
-        remedy="Check the change. Then reload or restart the members, one at a time",
+        remedy="Check the change. Then reload or restart the members, one at a time. "
+        "After an update, the playbook steadfast.ha.maintain does that with -e maintain_reboot=yes",
         source="proc(5)",
     ),
 )

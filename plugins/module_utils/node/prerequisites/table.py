@@ -12,7 +12,7 @@ from .. import layout
 from ..blocks import is_equivalent
 from ..change import Change, get_recorded
 from ..types import State
-from . import clock, disks, kernel, members, networks, selinux, services, updates
+from . import clock, disks, kernel, members, needrestart, networks, selinux, services, updates
 
 #: Each function takes the entry of ``Wanted`` that has its name.
 PREREQUISITES: dict[str, Callable[[Any, State], Change]] = {
@@ -31,6 +31,7 @@ PREREQUISITES: dict[str, Callable[[Any, State], Change]] = {
     "packages": services.plan_packages,
     "services": services.plan_services,
     "updates": updates.plan_updates,
+    "needrestart": needrestart.plan_needrestart,
     "needs": lambda wanted, _state: Change(f"record the needs of {', '.join(wanted) or 'no system'}"),
 }
 #: The firewall has a file of its own in place of a record.

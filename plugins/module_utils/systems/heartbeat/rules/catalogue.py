@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ....catalogue.rules import machines, members, vips
+from ....catalogue.rules import machines, members, other_owners, vips
 from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
 from ....catalogue.rules.exposures import build_rules
 from ....catalogue.rules.root_commands import ROOT_COMMAND_UNSAFE
@@ -35,4 +35,5 @@ RULES: Sequence[HeartbeatRule] = (
     ),
     members.DECLARED_NOT_IN_USE,
     *machines.RULES,
+    *other_owners.RULES,
 )

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ....catalogue.rules import machines, members, standbys, vips
+from ....catalogue.rules import machines, members, other_owners, standbys, vips
 from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
 from ....catalogue.rules.root_commands import ROOT_COMMAND_UNSAFE
 from ..types import PacemakerRule
@@ -31,5 +31,6 @@ RULES: Sequence[PacemakerRule] = (
     *members.RULES,
     members.DECLARED_NOT_IN_USE,
     *machines.RULES,
+    *other_owners.RULES,
     ROOT_COMMAND_UNSAFE,
 )

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ....catalogue.rule import Rule
-from ....catalogue.rules import exposures, machines, members
+from ....catalogue.rules import exposures, machines, members, other_owners
 from ..config.facts import Files
 from . import instances, spread, views
 from .exposure import DANGERS
@@ -20,4 +20,5 @@ RULES: Sequence[Rule[Files, Runtime]] = (
     *instances.RULES,
     *exposures.build_rules(DANGERS),
     *machines.RULES,
+    *other_owners.RULES,
 )

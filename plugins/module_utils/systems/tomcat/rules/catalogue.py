@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ....catalogue.rules import machines, members
+from ....catalogue.rules import machines, members, other_owners
 from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
 from ....catalogue.rules.exposures import build_rules
 from . import applications, connections, copies, replication, reserve, runtime, workers
@@ -25,4 +25,5 @@ RULES: Sequence[TomcatRule] = (
     *build_rules(DANGERS),
     *members.RULES,
     *machines.RULES,
+    *other_owners.RULES,
 )

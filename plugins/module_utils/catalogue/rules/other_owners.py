@@ -1,0 +1,78 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rules for programs of the platform that restart a member, or take a setting back, without asking the cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from ..facts import AnyFacts
+from ..finding import Finding
+from ..rule import Rule
+
+
+def describe_lost_names(host: str, names: Sequence[str]) -> Finding:
+    """Return the finding for names that the next boot takes out of /etc/hosts."""
+    return Finding(host, f"cloud-init has manage_etc_hosts, and the next boot removes {', '.join(names)}", "/etc/hosts")
+
+
+def _check_hosts_file(facts: AnyFacts) -> Iterator[Finding]:
+    for host in facts.hosts:
+        if names := facts.machines[host]["lost_names"]:
+            yield describe_lost_names(host, names)
+
+
+def _check_needrestart(facts: AnyFacts) -> Iterator[Finding]:
+    for host in facts.hosts:
+        if units := facts.machines[host]["needrestart_units"]:
+            yield Finding(host, f"after an update of a library it restarts {', '.join(units)}", "/etc/needrestart")
+
+
+def _check_packages(facts: AnyFacts) -> Iterator[Finding]:
+    for host in facts.hosts:
+        if packages := facts.machines[host]["updated_packages"]:
+            names = ", ".join(sorted(set(packages.values())))
+            yield Finding(host, f"an automatic update of {names} restarts {', '.join(packages)}")
+
+
+HOSTS_FILE_REWRITTEN: Rule[Any, Any] = Rule(
+    "hosts-file-rewritten",
+    "medium",
+    "upkeep",
+    needs=["files", "machine"],
+    check=_check_hosts_file,
+    title="cloud-init writes /etc/hosts anew at each boot",
+    consequence="After a boot, the node finds the other members only if DNS has their names",
+    remedy="Remove the line update_etc_hosts from /etc/cloud/cloud.cfg",
+    source="github.com/ceph/ceph-build/issues/502",
+)
+
+RULES: Sequence[Rule[Any, Any]] = (
+    HOSTS_FILE_REWRITTEN,
+    Rule(
+        "restarted-by-needrestart",
+        "medium",
+        "upkeep",
+        needs=["files", "runtime", "machine"],
+        check=_check_needrestart,
+        title="needrestart restarts a member without asking its cluster",
+        consequence="Services move, and an update on all nodes stops them all",
+        remedy="Run the role, which exempts the units of its variables. For another unit, write "
+        "'$nrconf{override_rc}{qr(^NAME)} = 0;' into /etc/needrestart/conf.d/cluster.conf",
+        source="Ubuntu 24.04: release notes",
+    ),
+    Rule(
+        "restarted-by-updates",
+        "medium",
+        "upkeep",
+        needs=["files", "runtime", "machine"],
+        check=_check_packages,
+        title="Automatic updates restart a member without asking its cluster",
+        consequence="Services move at a time that you have not chosen",
+        remedy="Leave these packages out: with 'Unattended-Upgrade::Package-Blacklist { \"NAME\"; };' in a file of "
+        "/etc/apt/apt.conf.d, or with 'excludepkgs = NAME' under [base] in /etc/dnf/automatic.conf. "
+        "Update them with the playbook steadfast.ha.maintain",
+        source="dh_installsystemd(1), and the spec file of keepalived in EL 9",
+    ),
+)
