@@ -11,6 +11,7 @@ major_changes:
     variables. A play that also lists ``steadfast.ha.node`` still works.
   - The role ``node`` does the chores that you ask for, such as networks, disks and packages. The playbooks run it only on hosts where it has one.
   - A run plans once, and loads only its own system. ``tasks/cluster.yml`` of each role shows it from top to bottom.
+  - A rehearsal can run on stand-ins for EL 9 and Ubuntu 24.04, with ``RELEASE=el9-stand-in`` or ``RELEASE=ubuntu-stand-in``.
   - The playbook ``site`` ends with one summary of all clusters.
 
 security_fixes:
@@ -37,6 +38,14 @@ security_fixes:
   - checkup - a local user could keep the real Apache from being read, by an application whose name is not UTF-8.
 
 bugfixes:
+  - >-
+    On Ubuntu 24.04, needrestart restarted the daemons and their services after each update of a library. The roles now exempt them, and ``maintain``
+    restarts them on the drained node. See ``docs/systems/updates.md``.
+  - The roles' own installation of packages restarts no unit, neither by needrestart nor by the scripts of an RPM.
+  - >-
+    New warnings name what acts without asking the cluster: ``restarted-by-needrestart``, ``restarted-by-updates`` and ``hosts-file-rewritten`` (cloud-init).
+    ``restart-pending`` also sees a replaced library.
+  - The lab and the rehearsal work on Ubuntu, which has neither Debian's sources nor the keys of Debian 13.
   - heartbeat, keepalived, pacemaker - a ``url`` or ``tcp`` health check no longer takes a service whose workers are all busy for dead.
   - drill - the outage of a service that no probe has asked is "not tested", and ping is shown as the address only.
     No port of ``ha_client_ports`` is dropped in silence.
@@ -80,6 +89,7 @@ bugfixes:
   - tomcat - the first run no longer warns that the balancers have no VIP. The next plan, verify and the check-up do.
 
 breaking_changes:
+  - heartbeat - on EL, the default of ``heartbeat_hbctl_path`` is ``/usr/sbin/hbctl``, because ``sudo`` does not look in ``/usr/local``.
   - drill - ``drill_log_reader`` no longer takes ``log4j``, ``juli`` and ``level``. Write ``any``, which now knows these logs.
   - >-
     mod_jk - a request whose Tomcat dies is no longer repeated, so that it cannot end the next one. It gets 502. To repeat a GET as before, set

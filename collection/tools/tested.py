@@ -27,6 +27,8 @@ COLUMNS = {
     "fault matrix": ("matrix",),
     "adoption": ("estates",),
     "upgrade from the last release": ("upgrade",),
+    "stand-in for EL 9": ("el9",),
+    "stand-in for Ubuntu": ("ubuntu",),
 }
 #: how the name of a single test begins -> its column. The first that fits counts.
 PART_COLUMNS = {

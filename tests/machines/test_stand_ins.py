@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 from collections.abc import Iterator
 
 import pytest
@@ -22,13 +23,26 @@ SYSTEMS = ("heartbeat", "keepalived", "pacemaker", "redis_cluster", "tomcat")
 #: all units of the first examples
 UNITS = "heartbeat keepalived corosync pacemaker nginx 'steadfast-redis@*' 'steadfast-tomcat@*' apache2"
 UPDATE_LIBRARY = "DEBIAN_FRONTEND=noninteractive apt-get install --yes --reinstall libc6"
+PRETEND_OLD_RPM = """
+cd $(mktemp -d)
+printf '%s\\n' 'Name: keepalived' 'Version: 1' 'Release: 1' 'Summary: old' 'License: none' %description \\
+    %files %postun 'systemctl try-restart keepalived' >spec
+rpmbuild -bb --quiet --define "_topdir $PWD" spec && rpm --erase --justdb --noscripts keepalived && rpm -i RPMS/*/*.rpm
+"""
+only_for = pytest.mark.only_for
 
 
-@pytest.fixture(
-    scope="module",
-    params=[(release, system) for release in STAND_INS for system in SYSTEMS],
-    ids=lambda param: f"{STAND_INS[param[0]].directory}-{param[1]}",
-)
+def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
+    """The mark ``only_for`` names releases, systems, or both."""
+    mark = metafunc.definition.get_closest_marker("only_for")
+    names = mark.args if mark else ()
+    releases = [name for name in STAND_INS if name in names] or STAND_INS
+    systems = [name for name in SYSTEMS if name in names] or SYSTEMS
+    cases = [pytest.param((r, s), id=f"{STAND_INS[r].directory}-{s}") for r in releases for s in systems]
+    metafunc.parametrize("example", cases, indirect=True, scope="module")
+
+
+@pytest.fixture(scope="module")
 def example(request: pytest.FixtureRequest) -> Iterator[Example]:
     release, system = request.param
     variables = {}
@@ -58,15 +72,18 @@ def read_starts(example: Example, units: str = UNITS) -> dict[str, str]:
     return {node: run(example, node, script) for node in example.nodes}
 
 
+def verify(example: Example) -> str:
+    return example.check_playbook(f"steadfast.ha.{example.system}_verify")
+
+
 def test_it_is_built_and_verified_and_a_second_run_changes_nothing(example: Example) -> None:
     example.provision()
-    example.check_playbook(f"steadfast.ha.{example.system}_verify")
+    verify(example)
     assert not has_changed(example.provision())
 
 
+@only_for(UBUNTU)
 def test_an_update_of_a_library_moves_nothing(example: Example) -> None:
-    if example.release != UBUNTU:
-        pytest.skip("Only Ubuntu has needrestart.")
     before = read_starts(example)
     others = read_starts(example, "ssh")
     for node in example.nodes:
@@ -75,9 +92,56 @@ def test_an_update_of_a_library_moves_nothing(example: Example) -> None:
     assert read_starts(example, "ssh") != others, "needrestart has not run"
 
 
+@only_for(UBUNTU)
+def test_maintain_restarts_what_that_update_needs(example: Example) -> None:
+    assert "restart-pending" in verify(example)
+    others = read_starts(example, "ssh")
+    (example.directory / "patch.yml").write_text("- ansible.builtin.ping:\n", encoding="utf-8")
+    example.check_playbook("steadfast.ha.maintain", "-e", "maintain_tasks=patch.yml")
+    assert not re.search("restart-pending|restarted-by-needrestart", verify(example))
+    assert [text.split()[:2] for text in read_starts(example, "ssh").values()] == [
+        text.split()[:2] for text in others.values()
+    ]
+
+
+@only_for(UBUNTU, "keepalived")
+def test_verify_names_what_an_update_would_restart_until_its_remedy_is_followed(example: Example) -> None:
+    ours = "/etc/needrestart/conf.d/steadfast.conf"
+    run(example, "web1", f"mv {ours} {ours}.away")
+    output = " ".join(example.run_playbook("steadfast.ha.keepalived_verify")[1].split())
+    assert "after an update of a library it restarts keepalived.service" in output
+    assert "an automatic update of keepalived restarts keepalived.service" in output
+    run(example, "web1", f"mv {ours}.away {ours}")
+    for node in example.nodes:
+        run(
+            example,
+            node,
+            """echo 'Unattended-Upgrade::Package-Blacklist { "keepalived"; };' >/etc/apt/apt.conf.d/60a""",
+        )
+    assert "restarted-by-" not in verify(example)
+
+
+@only_for(EL, "keepalived")
+def test_our_installation_does_not_let_an_rpm_restart_its_unit(example: Example) -> None:
+    # An older release in the database makes the next installation an upgrade.
+    for node in example.nodes:
+        run(example, node, PRETEND_OLD_RPM)
+    before = read_starts(example)
+    include = {"include_role": {"name": "steadfast.ha.cluster", "tasks_from": "install_packages"}}
+    variables = {"cluster_packages": ["keepalived"], "cluster_package_state": "latest"}
+    play = {"hosts": "keepalived", "become": True, "vars": variables, "tasks": [include]}
+    (example.directory / "install.yml").write_text(json.dumps([play]), encoding="utf-8")
+    assert has_changed(example.check_playbook("install.yml"))
+    assert read_starts(example) == before
+
+
+@only_for(EL, "pacemaker")
+def test_the_stickiness_of_the_role_is_in_force(example: Example) -> None:
+    assert run(example, "web1", "crm_resource -r web-server --meta --get-parameter resource-stickiness") == "100"
+
+
+@only_for("heartbeat", "keepalived", "pacemaker", "redis_cluster")
 def test_a_drill_passes(example: Example) -> None:
-    if example.system == "tomcat":
-        pytest.skip("Tomcat is only built and verified here.")
     example.check_playbook("steadfast.ha.drill", "-e", "drill_confirm=yes drill_fault=isolate")
     report = json.loads((example.directory / "build/drill/report.json").read_text(encoding="utf-8"))
     assert {entry["verdict"] for entry in report["runs"]} == {"pass"}

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Rehearses each pull request: builds its base on a twin, runs the change while a client watches, and plays the drills.
-# This file has only been checked with actionlint. It has never run on GitHub. See docs/rehearse.md of steadfast.ha.
+# Its commands ran on a stand-in for Ubuntu. It has never run on GitHub. See docs/rehearse.md of steadfast.ha.
 
 name: Rehearse
 

@@ -67,6 +67,12 @@ def move(root: Path, old: str, new: str) -> None:
     run("rm", "-rf", source)
 
 
+def replace_in_program(path: Path, old: bytes, new: bytes) -> None:
+    """Replace a text in each string of a program by a shorter one. The strings keep their places."""
+    padding = bytes(len(old) - len(new))
+    path.write_bytes(re.sub(re.escape(old) + rb"([^\0]*)", lambda match: new + match[1] + padding, path.read_bytes()))
+
+
 def arrange_files(root: Path, package: Package, added: Path) -> None:
     """Give the unpacked files the places of EL."""
     lacking = {f"/usr/lib/ocf/resource.d/heartbeat/{name}": "" for name in package.get("lacks_agents", ())}
@@ -76,9 +82,8 @@ def arrange_files(root: Path, package: Package, added: Path) -> None:
         if path.is_file() and not path.is_symlink() and b"\0" not in (text := path.read_bytes()):
             text = re.sub(rb"\A#! ?/usr/bin/(env )?python3", b"#!/usr/libexec/platform-python", text)
             path.write_bytes(text.replace(b"/etc/default/", b"/etc/sysconfig/"))
-    for name, texts in package.get("replace", {}).items():
-        old, new = (text.encode() + b"\0" for text in texts)
-        (root / name[1:]).write_bytes((root / name[1:]).read_bytes().replace(old, new.ljust(len(old), b"\0")))
+    for name, (old, new) in package.get("replace", {}).items():
+        replace_in_program(root / name[1:], old.encode(), new.encode())
     if added.exists():
         shutil.copytree(added, root, dirs_exist_ok=True)
     for name in package.get("owned", ()):
