@@ -210,13 +210,13 @@ machine:
   type: dict
   returned: with the part V(machine)
 failed_scripts:
-  description: The checks without a weight that fail. They are read only while an instance is in the state fault.
+  description: The checks without a weight that fail. Only those of an instance in the state fault.
   type: list
   elements: str
   returned: always
   sample: [chk_nginx]
 script_failures:
-  description: The checks that fail, and the notify scripts that have failed, each with C(name), C(user) and C(error).
+  description: Failing or dropped checks, and failed notify scripts, each with C(name), C(user) and C(error).
   type: list
   elements: dict
   returned: always

@@ -7,6 +7,7 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 from steadfast_guest import GUEST, VIP, Guest, open_guest
@@ -64,6 +65,48 @@ def test_keepalived_runs_its_check_and_sees_its_maintenance_file(guest: Guest) -
     domain = read_domain(guest, "keepalived")
     guest.run("systemctl stop keepalived nginx")
     assert list_denials(guest, domain) == []
+
+
+@pytest.fixture
+def confined(guest: Guest) -> Iterator[Guest]:
+    """The guest, in which keepalived is confined as on EL."""
+    module = shlex.quote(Path(__file__).with_name("keepalived_el.cil").read_text(encoding="utf-8"))
+    relabel = "restorecon -RF /usr/sbin/keepalived /usr/libexec/keepalived /opt/systemctl"
+    guest.run("systemctl stop keepalived && rm -f /etc/keepalived/maintenance && mkdir -p /usr/libexec/keepalived")
+    guest.run(f"cp /usr/bin/systemctl /opt && echo {module} >el.cil && semodule -i el.cil && {relabel}")
+    yield guest
+    guest.run(f"systemctl stop keepalived nginx && semodule -r el && {relabel}")
+
+
+def test_a_confined_keepalived_runs_own_checks_and_stops_without_denials(confined: Guest) -> None:
+    slow = {"interval": 10, "timeout": 60}
+    scripts = [
+        {"name": "unit", "command": "/opt/systemctl is-active 'nginx.service'", **slow},
+        {"name": "signal", "command": "/usr/bin/killall -0 nginx", "user": "root", "weight": -10, **slow},
+        # It runs when keepalived stops.
+        {"name": "long", "command": "/usr/bin/sleep 9", **slow},
+    ]
+    instance = {
+        "name": "web",
+        "virtual_router_id": 51,
+        "addresses": [{"ip": VIP}],
+        "track_scripts": [script["name"] for script in scripts],
+        "health_checks": [{"url": "http://127.0.0.1/", **slow}, {"tcp": "127.0.0.1:80", **slow}],
+    }
+    check = {"type": "MISC_CHECK", "options": {"misc_path": "/opt/systemctl is-active nginx", "misc_timeout": 60}}
+    server = {"ip": VIP, "port": 8080, "protocol": "TCP", "scheduler": "rr", "method": "NAT", "delay_loop": 10}
+    server["real_servers"] = [{"ip": GUEST, "port": 80, "checks": [check]}]
+    variables = {"keepalived_scripts": scripts, "keepalived_virtual_servers": [server], "ha_accept": ["vrrp-open"]}
+    confined.run("systemctl start nginx")
+    confined.provision("keepalived", {"keepalived": ["guest"]}, keepalived_instances=[instance], **variables)
+    assert read_domain(confined, "keepalived") == "keepalived_t"
+    log = "journalctl --output=cat _SYSTEMD_INVOCATION_ID=$(systemctl show -P InvocationID keepalived)"
+    assert "disabling" not in confined.run(log)
+    for name in ("unit", "signal"):
+        confined.wait_for(f"{log} | grep -F 'VRRP_Script({name}) succeeded'")
+    for verb in ("reload", "stop"):
+        confined.wait_for(f"pgrep -f '^/usr/bin/sleep 9' && systemctl {verb} keepalived")
+    assert list_denials(confined, "keepalived_t") == []
 
 
 def test_apache_reaches_a_tomcat_from_its_domain(guest: Guest) -> None:

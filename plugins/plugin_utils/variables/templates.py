@@ -89,7 +89,7 @@ class Renderer:
             raise ValidationError(_describe_failure(name, source, error)) from None
         if text and not text.endswith("\n"):
             text += "\n"
-        text = add_secret_mark(text, self.secrets, template.comment_style)
+        text = add_secret_mark(template.finish(text), self.secrets, template.comment_style)
         content = add_header(text, [format_mark(template.role)], template.comment_style)
         file = RenderedFile(path=path, template=name, text=text, content=content)
         extra = str(self._role_variables.get(f"{template.role}_unit_extra", ""))

@@ -20,6 +20,8 @@ __keepalived_needs:
        | select | map('regex_replace', '/.*', '') | list }}
   # The daemon watches the directory of its maintenance file. The policy of EL does not allow that for etc_t.
   selinux_contexts: "{{ {keepalived_config_dir: 'keepalived_var_run_t'} if ansible_facts.os_family | default('') == 'RedHat' else {} }}"
+  # At a stop or a reload, the daemon asks for the process group of each running check. If it may not, it signals systemd instead.
+  selinux_rules: ["keepalived_t:keepalived_unconfined_script_t:process:getpgid"]
   firewall:
     multicast: "{{ 'multicast' in keepalived_instances | map(attribute='mode', default='') }}"
     has_services: >-

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from typing import Generic, Protocol, TypedDict, TypeVar
 
@@ -36,6 +36,8 @@ class Template(Generic[ComputedT]):
     is_parsed: bool = True
     #: Variable whose default has become null -> its former default. Users' copies of the former template print it.
     former_defaults: Mapping[str, object] = field(default_factory=dict, hash=False)
+    #: Changes the rendered text, also that of a user's template. It keeps the numbers of the lines.
+    finish: Callable[[str], str] = str
 
 
 class Render(Protocol):

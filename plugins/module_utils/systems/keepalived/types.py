@@ -184,7 +184,8 @@ class ScriptFailure(TypedDict):
 
     #: starting: a health check that has not passed yet. takeover: the notify script of the present master.
     #: unknown: the same without a result, if nothing else brings the clients to that master
-    kind: Literal["check", "starting", "notify", "takeover", "unknown"]
+    #: dropped: a check that is in the file, and that the daemon does not run
+    kind: Literal["check", "starting", "notify", "takeover", "unknown", "dropped"]
     name: str
     #: without its arguments, which may be secret
     program: str

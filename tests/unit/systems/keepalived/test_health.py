@@ -105,8 +105,8 @@ def test_a_fault_is_told_with_its_check() -> None:
     text = "".join(f" VRRP Script = {n}\n   Weight = {weight}\n   Status = {status}\n" for n, weight, status in scripts)
     text = text.replace("   Weight", "   Script uid:gid = 0:0\n   Weight")
     with pytest.raises(HostError):
-        dump.parse_failed_scripts(text)
-    failed = dump.parse_failed_scripts(f"{text}------< Interfaces >------\n")
+        dump.parse_scripts(text)
+    failed = dump.parse_scripts(f"{text}------< Interfaces >------\n").failed
     assert failed == {"chk_nginx": "root", "chk_load": "root"}
     assert list_problems(make_state("fault", failed_scripts=["chk_nginx"])) == [
         "web is in state fault: the check chk_nginx fails"

@@ -39,6 +39,11 @@ class Call:
     status_command: Sequence[str] = ()
 
     @property
+    def program(self) -> str:
+        """The program that keepalived itself starts."""
+        return self.line.launcher or split_command(self.line.value)[0]
+
+    @property
     def page(self) -> str:
         """The URL of a health check, or ''."""
         return self.command[-1] if self.kind == "health" and list(self.command[:2]) == [CURL, "--disable"] else ""

@@ -79,7 +79,9 @@ def describe_checks(document: Document, instance: str) -> set[str]:
                 for entry in find_all(document.statements, *TRACK_DEFINITIONS.get(keyword, ()))
                 if entry.value == name
             ]
-            settings = [" ".join(line.words) for entry in blocks for line in find_all(entry.block, *_CHECK_SETTINGS)]
+            lines = [line for entry in blocks for line in find_all(entry.block, *_CHECK_SETTINGS)]
+            # With the launcher, a check may run that SELinux has kept from running.
+            settings = [" ".join([*line.words, line.launcher]).rstrip() for line in lines]
             # A new member makes no check fail.
             settings = [_PEER_ARGUMENTS.sub(r"\1", line) for line in settings]
             checks.add(" ".join([keyword, name, *settings, script_user if keyword == "track_script" else ""]))

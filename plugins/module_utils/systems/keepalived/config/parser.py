@@ -15,6 +15,14 @@ from .preprocessor import Line, Preprocessor, ReadFiles
 _TOKEN = re.compile(r'"[^"]*"|[{}]|[^\s{}"]+')
 #: keepalived reads these lines by rules of their own: see alloc_strvec_quoted in its lib/parser.c.
 _SCRIPT_LINE = re.compile(r"(notify\w*|misc_path|quorum_up|quorum_down|(\w+_fifo_|startup_|shutdown_)?script)\s")
+#: those of them that have a command. ``notify_fifo`` has a path
+SCRIPT_KEYWORD = (
+    r"(?:notify(?:_(?:master|backup|fault|stop|deleted|master_rx_lower_pri|up|down))?|misc_path|quorum_up|quorum_down"
+    r"|(?:\w+_fifo_|startup_|shutdown_)?script)"
+)
+#: see launcher.py
+LAUNCHER = "steadfast-exec"
+_LAUNCHED = re.compile(rf"(\S+/{LAUNCHER}) secure=\w+ (.*)")
 _QUOTED = re.compile(r"""\\.|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'""")
 _SCRIPT_TOKEN = re.compile(rf"""(?:{_QUOTED.pattern}|[^\s"'\\])+""")
 _ESCAPE = re.compile(r"\\(?:x([0-9A-Fa-f]{1,2})|([0-7]{1,3})|(.))")
@@ -30,6 +38,8 @@ class Statement:
     #: for messages: file and line
     location: str = field(compare=False)
     block: list[Statement] = field(default_factory=list)
+    #: the path of the launcher that stands before the command of this line in the file, or ''
+    launcher: str = ""
 
     @property
     def keyword(self) -> str:
@@ -86,6 +96,9 @@ def parse_config(
             elif current is None:
                 current = Statement([token.strip('"')], locate(line))
                 stack[-1].block.append(current)
+            elif is_script and (launched := _LAUNCHED.fullmatch(_remove_quotes(token))):
+                current.launcher = launched[1]
+                current.words.append(launched[2])
             else:
                 current.words.append(_remove_quotes(token) if is_script else token.strip('"'))
     unreadable += [f"{statement.location}: the block {statement.keyword} is not closed" for statement in stack[1:]]

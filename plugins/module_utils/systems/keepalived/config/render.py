@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
+from dataclasses import replace
 
 from ....host.files import FileEntry
 from ....host.packages import pin_version
@@ -17,7 +18,8 @@ from ....pipeline.rendered_files import RenderedFile
 from ..types import Config, ConfValues, KeepalivedHost, Params, UnitValues
 from .calls import RUNNER, is_for_one_node
 from .header import NOT_SHARED, OWN_TEMPLATE, add_header, hash_text
-from .parser import Statement, find_all, parse_config
+from .launcher import add_launcher, format_launcher
+from .parser import LAUNCHER, Statement, find_all, parse_config
 from .restart_units import name_restart_units
 from .script_blocks import needs_homes
 
@@ -34,7 +36,11 @@ TEMPLATES = (CONF, DROP_IN, SYSCTL, TMPFILES, CHECK_SETTINGS, RESTART_PATH, REST
 def render_config(host: KeepalivedHost, render: Render) -> Config:
     """Return all files of one node. Raises ValidationError."""
     params = host.params
-    conf = render(CONF, host.values["conf"], f"{params['config_dir']}/keepalived.conf")
+
+    def launch_commands(text: str) -> str:
+        return add_launcher(text, format_launcher(text, params["script_dir"])) if host.state["has_selinux"] else text
+
+    conf = render(replace(CONF, finish=launch_commands), host.values["conf"], f"{params['config_dir']}/keepalived.conf")
     conf["content"] = add_header(conf["text"], _hash_shared_part(conf, host), params["members"])
     raise_errors(
         f"keepalived_instances {name}: {conf['template']} leaves out {script['name']}. Copy the lines with "
@@ -108,13 +114,15 @@ def _list_support_files(params: Params, render: Render, conf_text: str) -> list[
 
 def list_programs(directory: str, conf_text: str) -> Iterator[FileEntry]:
     """Yield the role's programs. keepalived may start one at any time, so each comes after those that it needs."""
-    if f"/{RUNNER} " in conf_text or "/steadfast-check " in conf_text:
+    if any(f"/{program} " in conf_text for program in (RUNNER, LAUNCHER, "steadfast-check")):
         yield describe_zipapp(
             f"{directory}/{RUNNER}.pyz", "systems.keepalived.config.runner.program", "programs.bytecode"
         )
         yield describe_script("keepalived", "steadfast_run.py", f"{directory}/{RUNNER}")
     yield describe_script("keepalived", "steadfast-check", f"{directory}/steadfast-check")
     yield describe_script("keepalived", "steadfast_arp_check.py", f"{directory}/steadfast-arp-check")
+    if f"/{LAUNCHER} " in conf_text:
+        yield describe_script("keepalived", LAUNCHER, f"{directory}/{LAUNCHER}")
     if "/steadfast-firewall-check " in conf_text:
         yield describe_script("keepalived", "steadfast_firewall_check.py", f"{directory}/steadfast-firewall-check")
 
@@ -123,7 +131,10 @@ def _hash_shared_part(conf: RenderedFile, host: KeepalivedHost) -> str:
     """Return a hash that is equal on all nodes of a group, unless one has missed a change."""
     if conf["template"] != CONF.name:
         return OWN_TEMPLATE
-    shared_text = remove_secret_mark(conf["text"]).rstrip().removesuffix(host.params["host_extra"].strip())
+    text = remove_secret_mark(conf["text"]).rstrip()
+    host_extra = host.params["host_extra"].strip()
+    # By its number of lines, because the launcher may have changed them.
+    shared_text = text.rsplit("\n", host_extra.count("\n") + 1)[0] if host_extra else text
     lines = list(_list_shared_lines(parse_config(shared_text, conf["path"]).statements))
     priorities = [sorted(blocks[0]["priorities"].items()) for blocks in host.values["conf"]["instances"].values()]
     return hash_text(f"{lines} {priorities}")

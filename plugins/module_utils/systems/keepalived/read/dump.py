@@ -13,7 +13,7 @@ import shutil
 import signal
 import time
 from collections.abc import Callable, Iterator, Mapping
-from typing import Any, Optional, TypeVar
+from typing import Any, NamedTuple, Optional, TypeVar
 
 from ....host.files import read_text
 from ....host.process import HostError, Run
@@ -27,6 +27,7 @@ from ..types import InstanceState
 _STATES = {0: "init", 1: "backup", 2: "master", 3: "fault", 97: "deleted", 98: "stop"}
 #: Where the versions write the dump, below the root of the process: its /tmp may be private.
 _DUMP_DIRECTORIES = ("tmp", "run/keepalived", "run")
+_DUMPS = ("keepalived.json", "keepalived.data", "keepalived_check.data")
 _T = TypeVar("_T")
 
 
@@ -41,10 +42,36 @@ def request_dump(run: Run, pid: int, timeout_s: float) -> Optional[dict[str, Ins
     return _request_file(pid, int(output), "keepalived.json", timeout_s, parse_dump)
 
 
-def request_failed_scripts(pid: int, timeout_s: float) -> Optional[dict[str, str]]:
-    """Return each check that fails -> its user; None without an answer. The JSON dump does not have them."""
+class Scripts(NamedTuple):
+    """The ``vrrp_script`` blocks of a running daemon."""
+
+    #: the names of those that it runs
+    loaded: list[str]
+    #: each that fails -> its user
+    failed: dict[str, str]
+
+
+def request_scripts(pid: int, timeout_s: float) -> Optional[Scripts]:
+    """Return None without an answer. The JSON dump does not have the checks."""
     try:
-        return _request_file(pid, signal.SIGUSR1, "keepalived.data", timeout_s, parse_failed_scripts)
+        return _request_file(pid, signal.SIGUSR1, "keepalived.data", timeout_s, parse_scripts)
+    except (HostError, OSError):
+        return None
+
+
+def request_misc_programs(pid: int, timeout_s: float) -> Optional[list[str]]:
+    """Return the program of each ``MISC_CHECK`` that the daemon runs; None without an answer."""
+    texts = [""]
+
+    def parse(text: str) -> list[str]:
+        # This dump has no last line by which it could be known as complete.
+        texts.append(text)
+        if "------< LVS Topology >------" not in text or text != texts[-2]:
+            raise HostError("keepalived_check.data is not complete")
+        return re.findall(r"(?m)^ +script = '([^']*)'", text)
+
+    try:
+        return _request_file(pid, signal.SIGUSR1, "keepalived_check.data", timeout_s, parse)
     except (HostError, OSError):
         return None
 
@@ -52,7 +79,7 @@ def request_failed_scripts(pid: int, timeout_s: float) -> Optional[dict[str, str
 @contextlib.contextmanager
 def remove_new_dumps(pid: int) -> Iterator[None]:
     """Leave no dump behind that was not there before. It has the passwords."""
-    names = [f"{directory}/keepalived.{kind}" for directory in _DUMP_DIRECTORIES for kind in ("json", "data")]
+    names = [f"{directory}/{name}" for directory in _DUMP_DIRECTORIES for name in _DUMPS]
     paths = [path for name in names if not os.path.lexists(path := f"/proc/{pid}/root/{name}")]
     try:
         yield
@@ -84,12 +111,15 @@ def _request_file(
     return None
 
 
-def parse_failed_scripts(text: str) -> dict[str, str]:
-    """Return each script that has failed -> its user, from keepalived.data. Raises HostError."""
+def parse_scripts(text: str) -> Scripts:
+    """Return the checks in keepalived.data. Raises HostError."""
     if "------< Interfaces >------" not in text:
         raise HostError("keepalived.data is not complete")
     blocks = re.findall(r"(?m)^ VRRP Script = (.+)\n((?:   .*\n)*)", text)
-    return {name: _find_user(lines) for name, lines in blocks if "Status = BAD" in lines and "= INIT\n" not in lines}
+    return Scripts(
+        [name for name, lines in blocks if "Insecure = yes" not in lines],
+        {name: _find_user(lines) for name, lines in blocks if "Status = BAD" in lines and "= INIT\n" not in lines},
+    )
 
 
 def _find_user(lines: str) -> str:

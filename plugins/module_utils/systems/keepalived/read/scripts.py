@@ -30,12 +30,14 @@ def check_scripts(run: Run, document: Document, role_files: Collection[str] = ()
     settings = merge_blocks(document.statements, "global_defs")
     default_user = "keepalived_script" if has_user("keepalived_script") else "root"
     calls = list_calls(document, default_user)
-    for call in (*calls, *list_other_calls(document, default_user)):
+    other_calls = list_other_calls(document, default_user)
+    for call in (*calls, *other_calls):
         is_secured = call.kind in ("health", "cloud") or bool(find_all(settings, "enable_script_security"))
         for unsafe in _check_root_commands(call, role_files):
             # An operator who has turned the protection off can accept the finding.
             yield replace(unsafe, stake="failover") if is_secured else replace(unsafe, refusal="new-high")
-    for call in calls:
+    # keepalived's own test does not see what the launcher runs.
+    for call in (*calls, *(call for call in other_calls if call.line.launcher)):
         users = dict.fromkeys([call.command[0], *call.status_command[:1]], call.user)
         if call.kind:
             users[call.line.value.split()[0]] = "root"
@@ -62,6 +64,8 @@ def _check_root_commands(call: Call, role_files: Collection[str]) -> Iterator[Fi
     if call.kind and program not in role_files:
         for path in (program, f"{program}.pyz"):
             yield from check_root_command(name, [path], location)
+    if call.line.launcher and call.line.launcher not in role_files:
+        yield from check_root_command(name, [call.line.launcher], location, user=call.user)
     commands = [call.command, call.status_command]
     if call.command[0] in role_files:
         commands[0] = call.command[2:] if is_service_check else []

@@ -23,18 +23,25 @@ from ....host.process_table import read_program
 from ....host.selinux import has_selinux
 from ....host.service_config import TEST_COMMANDS
 from ....host.start_programs import read_start_programs
-from ..config.checks import compute_delays, find_maintenance_file, list_checked_names, list_checked_ports, list_pages
+from ..config.checks import (
+    compute_delays,
+    find_maintenance_file,
+    list_checked_names,
+    list_checked_ports,
+    list_pages,
+    list_tracked_calls,
+)
 from ..config.header import Header, parse_header
 from ..config.options import read_options
 from ..config.parser import Document, parse_config, walk_statements
 from ..config.preprocessor import read_matching_files
 from ..config.routers import list_vips, read_routers
-from ..config.weights import read_weighted_checks
 from ..rules.node import list_problems
 from ..types import State
 from .config_test import check_present_file
 from .drop_rules import add_drop_rules
-from .dump import request_dump, request_failed_scripts
+from .dropped import find_dropped_misc_checks, find_dropped_scripts, list_misc_checks
+from .dump import request_dump, request_misc_programs, request_scripts
 from .files import describe_files
 from .lvs import add_paths, add_virtual_services
 from .results import add_results, ask_providers, describe_unwatched
@@ -194,7 +201,7 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
     if not pid:
         return _Reading(state, document, header)
     state = _add_daemon_state(run, state, bool(routers or unreadable), neighbour_timeout_s)
-    add_results(state, document, _read_failed_scripts(state, document))
+    _add_checks(state, document)
     state["problems"] = list_problems(state)
     sockets = read_listeners(run) if state["instances"] else []
     for name, instance in sorted(state["instances"].items()):
@@ -203,15 +210,22 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
     return _Reading(state, document, header)
 
 
-def _read_failed_scripts(state: State, document: Document) -> dict[str, str]:
-    """A check without a weight cannot have failed unless an instance is in the state fault."""
-    has_fault = any(instance["state"] == "fault" for instance in state["instances"].values())
-    if state["is_in_maintenance"] or not state["instances"] or not (has_fault or read_weighted_checks(document)):
-        return {}
-    failed = request_failed_scripts(state["pid"], _DUMP_TIMEOUT_S)
-    if failed is None:
-        state["not_checked"].append("keepalived does not report the results of its checks")
-    return failed or {}
+def _add_checks(state: State, document: Document) -> None:
+    """Ask the daemon which checks it runs, and which of them fail."""
+    scripts = None
+    if any(list_tracked_calls(document, name) for name in state["instances"]):
+        scripts = request_scripts(state["pid"], _DUMP_TIMEOUT_S)
+        if scripts is None:
+            state["not_checked"].append("keepalived does not report the results of its checks")
+    add_results(state, document, scripts.failed if scripts and not state["is_in_maintenance"] else {})
+    if scripts:
+        state["script_failures"] += find_dropped_scripts(document, state["instances"], scripts.loaded)
+    if calls := list_misc_checks(document):
+        programs = request_misc_programs(state["pid"], _DUMP_TIMEOUT_S)
+        if programs is None:
+            state["not_checked"].append("keepalived does not report the checks of its real servers")
+        else:
+            state["script_failures"] += find_dropped_misc_checks(calls, programs)
 
 
 def _describe_offer(document: Document, name: str, addresses: Sequence[str], sockets: Sequence[Listener]) -> Offer:

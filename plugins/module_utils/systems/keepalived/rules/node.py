@@ -27,7 +27,7 @@ def find_silent_addresses(host: str, state: State) -> Iterator[Finding]:
 
 def describe_failure(failure: ScriptFailure) -> str:
     """Return a script as in ``chk (/usr/bin/killall, user nobody, exit code 1)``."""
-    details = [failure["program"], f"user {failure['user']}", failure["error"]]
+    details = [failure["program"], failure["user"] and f"user {failure['user']}", failure["error"]]
     return f"{failure['name']} ({', '.join(filter(None, details))})"
 
 

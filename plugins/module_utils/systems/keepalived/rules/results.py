@@ -52,6 +52,15 @@ def _check_all_nodes(facts: KeepalivedFacts) -> Iterator[Finding]:
                 yield Finding("", f"the check {describe_failure(failure)} fails on all nodes", subject=failure["name"])
 
 
+def _check_dropped(facts: KeepalivedFacts) -> Iterator[Finding]:
+    for host, state in list_states(facts).items():
+        command = f"journalctl -u {state['unit']} | grep -i script" if state["unit"] else ""
+        for failure in state["script_failures"]:
+            if failure["kind"] == "dropped":
+                text = f"keepalived does not run the check {describe_failure(failure)}"
+                yield Finding(host, text, subject=failure["name"], command=command)
+
+
 def _check_notify_scripts(facts: KeepalivedFacts) -> Iterator[Outcome]:
     for host, state in list_states(facts).items():
         for failure in state["script_failures"]:
@@ -117,6 +126,17 @@ RULES: Sequence[KeepalivedRule] = (
         source="github.com/acassen/keepalived/issues/1420",
         is_transient=True,
         may_stop_clients=True,
+    ),
+    Rule(
+        "check-dropped",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_dropped,
+        title="keepalived has dropped a check",
+        consequence="Clients are still sent there when the service fails",
+        remedy="Its log says why. Correct the path, mode, user or SELinux label of the program, and reload keepalived",
+        source="github.com/acassen/keepalived/blob/v2.2.8/lib/notify.c",
     ),
     Rule(
         "notify-script-failed",
