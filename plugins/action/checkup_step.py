@@ -34,6 +34,7 @@ from ..module_utils.pipeline.errors import ValidationError, format_list, group_b
 from ..module_utils.pipeline.variables.controller import check_writable
 from ..plugin_utils.adopt import directory as adopt_directory
 from ..plugin_utils.runtime.ansible_internals import encrypt_with_vault, get_command_option, get_raw_variables
+from ..plugin_utils.runtime.ansible_version import refuse_old_ansible
 from ..plugin_utils.runtime.no_log import run_hidden
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables.acceptance import check_accepted_names, check_removed_switches, read_acceptance
@@ -88,6 +89,7 @@ class ActionModule(ActionBase):
             "adopt": self._adopt_clusters,
         }
         super().run(tmp, task_vars)
+        refuse_old_ansible(self)
         spec = {"step": {"type": "str", "required": True, "choices": list(steps)}}
         try:
             return {"error": "", **steps[self.validate_argument_spec(argument_spec=spec)[1]["step"]]()}

@@ -10,6 +10,7 @@ from typing import Any, Optional
 from ansible.plugins.action import ActionBase
 
 from ..plugin_utils.runtime.ansible_internals import get_command_option
+from ..plugin_utils.runtime.ansible_version import refuse_old_ansible
 from ..plugin_utils.runtime.output import stop_with_reason
 from ..plugin_utils.steps.step import TAGS
 
@@ -20,6 +21,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> dict[str, bool]:
         """Raises AnsibleActionFail."""
         super().run(tmp, task_vars)
+        refuse_old_ansible(self)
         names = {"type": "list", "elements": "str", "required": True}
         spec = {
             "patterns": names,

@@ -38,6 +38,7 @@ from ..plugin_utils.drill.health import assess_layers
 from ..plugin_utils.drill.settings import DrillVariables
 from ..plugin_utils.drill.store import load_machine, save_machine
 from ..plugin_utils.runtime.ansible_internals import connect_to_controller, forget_remote_directory, list_extra_names
+from ..plugin_utils.runtime.ansible_version import refuse_old_ansible
 from ..plugin_utils.runtime.connection import watch_connection
 from ..plugin_utils.runtime.locks import find_lost_lock, release_locks
 from ..plugin_utils.runtime.no_log import run_hidden
@@ -77,6 +78,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> _Result:
         """Run one phase of the drill on one host. Raises AnsibleActionFail if the drill is refused or has failed."""
         super().run(tmp, task_vars)
+        refuse_old_ansible(self)
         choices = ["find", *_BEGINNINGS, *(phase.value for phase in Phase)]
         name = self.validate_argument_spec({"phase": {"type": "str", "required": True, "choices": choices}})[1]["phase"]
         self._variables = DrillVariables(self._templar, task_vars, list_extra_names(self))

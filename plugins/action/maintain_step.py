@@ -21,6 +21,7 @@ from ..module_utils.pipeline.plan import format_steps
 from ..module_utils.pipeline.types import Variables
 from ..module_utils.pipeline.variables.options import Option
 from ..plugin_utils.runtime.ansible_internals import list_extra_names
+from ..plugin_utils.runtime.ansible_version import refuse_old_ansible
 from ..plugin_utils.runtime.locks import release_locks
 from ..plugin_utils.runtime.output import print_section
 from ..plugin_utils.steps.results import STATE
@@ -56,6 +57,7 @@ class ActionModule(ActionBase):
     def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> TaskResult:
         """Run the step that the argument ``step`` names."""
         super().run(tmp, task_vars)
+        refuse_old_ansible(self)
         self._variables = task_vars or {}
         steps = {
             "settings": self._read_settings,

@@ -21,8 +21,10 @@ from ansible.release import __version__ as ansible_version
 from ansible.template import Templar
 from ansible.vars.clean import namespace_facts
 
+#: major, minor
+ANSIBLE_VERSION = tuple(map(int, ansible_version.split(".")[:2]))
 #: Before ansible-core 2.19, each string is a template unless it is marked, and output becomes a list or dictionary.
-TRUSTS_ALL_STRINGS = tuple(map(int, ansible_version.split(".")[:2])) < (2, 19)
+TRUSTS_ALL_STRINGS = ANSIBLE_VERSION < (2, 19)
 #: The same versions wrap a warning at the width of the terminal, or at 79 columns, unless it is ``formatted``.
 WRAPS_WARNINGS = TRUSTS_ALL_STRINGS
 

@@ -20,6 +20,7 @@ from ...module_utils.pipeline.system import AnySystem
 from ...module_utils.pipeline.types import Arguments, Request, Variables
 from ...module_utils.pipeline.variables.options import Option
 from ..runtime.ansible_internals import add_facts, list_extra_names
+from ..runtime.ansible_version import refuse_old_ansible
 from ..runtime.no_log import Result, run_hidden
 from ..variables.request import read_request
 from ..variables.resolve import to_builtin
@@ -46,6 +47,7 @@ class StepAction(ActionBase):
     def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> Result:
         """Check the arguments, and run the step."""
         result = super().run(tmp, task_vars)
+        refuse_old_ansible(self)
         self.arguments = to_builtin(self.validate_argument_spec(argument_spec=self.options)[1]) if self.options else {}
         self.task_vars = task_vars or {}
         #: They stay those of the task when a step reads another member.

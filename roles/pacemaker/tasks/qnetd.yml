@@ -4,6 +4,13 @@
 
 # An entry point of its own, for a host that is not a member.
 
+- name: Check the version of Ansible
+  steadfast.ha.cluster_target:
+    patterns: ["{{ inventory_hostname }}"]
+    hosts: ["{{ inventory_hostname }}"]
+    has_tags: true
+  tags: [always]
+
 - name: Gather the missing facts
   ansible.builtin.setup:
     gather_subset: ['!all', '!min', distribution, platform]
