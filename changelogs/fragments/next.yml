@@ -37,6 +37,10 @@ security_fixes:
   - checkup - a local user could keep the real Apache from being read, by an application whose name is not UTF-8.
 
 bugfixes:
+  - keepalived - with SELinux, your own checks and scripts no longer run in the narrow domain of the daemon, and a stop or reload no longer signals systemd.
+  - keepalived - verify fails if the daemon has dropped a check (``check-dropped``).
+  - An ansible-core before 2.16 is refused in the first task, with the commands that install a newer one.
+  - pacemaker, redis_cluster - the commands in messages also work with systemd 249, without pcs, and with Valkey.
   - heartbeat, keepalived, pacemaker - a ``url`` or ``tcp`` health check no longer takes a service whose workers are all busy for dead.
   - drill - the outage of a service that no probe has asked is "not tested", and ping is shown as the address only.
     No port of ``ha_client_ports`` is dropped in silence.
@@ -80,6 +84,7 @@ bugfixes:
   - tomcat - the first run no longer warns that the balancers have no VIP. The next plan, verify and the check-up do.
 
 breaking_changes:
+  - keepalived - on nodes with SELinux, the first run reloads keepalived. An own check that the policy has kept from running then begins to count.
   - drill - ``drill_log_reader`` no longer takes ``log4j``, ``juli`` and ``level``. Write ``any``, which now knows these logs.
   - >-
     mod_jk - a request whose Tomcat dies is no longer repeated, so that it cannot end the next one. It gets 502. To repeat a GET as before, set

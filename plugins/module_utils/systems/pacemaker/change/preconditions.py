@@ -329,6 +329,7 @@ def _check_dlm(change: ClusterChange) -> Iterator[Finding]:
             yield gates.DLM_NEEDS_COROSYNC.refuse(
                 "",
                 "This change restarts corosync, and DLM would have the nodes fenced",
-                f"Stop DLM first: pcs resource disable {name}",
+                f"Stop DLM first: crm_resource --resource {name} --meta --set-parameter target-role "
+                "--parameter-value Stopped",
                 subject=name,
             )

@@ -132,7 +132,10 @@ def _find_undeclared_state(state: State) -> Iterator[Finding]:
             yield Finding("", f"{name} has {local['address']}, but {address} is declared", subject=name)
         if not resource["active"] and resource["target_role"] == "Stopped" and name not in state["fencing"]["devices"]:
             owners = " or ".join(local["containers"] if local else [name])
-            remedy = f"Run 'pcs resource enable' for {owners}, or declare 'target-role: Stopped' in its meta"
+            remedy = (
+                f"Run 'crm_resource --resource NAME --meta --delete-parameter target-role' for {owners}, "
+                "or declare 'target-role: Stopped' in its meta"
+            )
             yield Finding("", f"{name} serves no clients: an operator has stopped it", subject=name, remedy=remedy)
 
 

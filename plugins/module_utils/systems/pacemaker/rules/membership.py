@@ -73,7 +73,8 @@ def _find_unclean_absent_nodes(state: State) -> Iterator[Finding]:
 
 def _find_missing_daemons(state: State) -> Iterator[Finding]:
     # systemd restarts pacemakerd, which adopts the running daemons and starts the missing ones
-    command = f"systemctl kill --kill-whom=main --signal=KILL {state['layout']['services']['pacemaker']}"
+    # Before systemd 252 the option has no m. Later versions accept both.
+    command = f"systemctl kill --kill-who=main --signal=KILL {state['layout']['services']['pacemaker']}"
     for name in state["missing_daemons"]:
         yield Finding("", f"{name} does not run, and pacemakerd will not restart it", subject=name, command=command)
 

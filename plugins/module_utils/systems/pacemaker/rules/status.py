@@ -321,7 +321,7 @@ RULES: Sequence[PacemakerRule] = (
         check=OnEachNode("resources", _find_stopped_resources, is_for_cluster=True),
         title="An operator has stopped a resource",
         consequence="It serves no clients",
-        remedy="'pcs resource enable' starts it",
+        remedy="To start it, run crm_resource --resource NAME --meta --delete-parameter target-role",
         source=MANUAL,
     ),
     Rule(

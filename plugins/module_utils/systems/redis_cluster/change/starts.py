@@ -357,8 +357,8 @@ def _plan_start_with_damaged_data(
         problem += ". If a member of its shard is absent, bring it back first. If not, " + (
             "cancel the rollback: set flavour, version and redis_cluster_data_dir back. That directory keeps its keys"
             if holder.data["error"] == MISSING_SNAPSHOT
-            else "copy the data directory, and then repair it with redis-check-aof, which deletes all writes behind "
-            "the damage"
+            else "copy the data directory, and then repair it with redis-check-aof or valkey-check-aof, which deletes "
+            "all writes behind the damage"
         )
         starts.errors += check_consent(allowed, problem, {"lose_data": "sets its files aside, and starts it empty"})
         if readable.keys:

@@ -160,7 +160,7 @@ def _judge_running(
         text = f"masterauth is no password of the user {user}" if password else "masterauth is not set"
         yield Finding("", text, location, port, critical_hosts=(), rule="masterauth-wrong")
     if running.has_damaged_aof:
-        command = f"redis-cli -p {port} bgrewriteaof"
+        command = f"{running.info.get('server_name', 'redis')}-cli -p {port} bgrewriteaof"
         yield Finding("", "its AOF was damaged while the disk was full", "", port, command=command, rule="aof-damaged")
     if running.users:
         yield from check_logins(local.started.acl_text, running.users)

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from ....catalogue.finding import Finding, NotChecked, Outcome
 from ....catalogue.rule import Rule
 from ..config.facts import Files
-from .shards import RedisFacts, RedisMember, Runtime, list_files, list_instances
+from .shards import RedisFacts, RedisMember, Runtime, format_config_set, list_files, list_instances
 
 #: A snapshot forks the server, and needs the rest.
 _USABLE_MEMORY = 0.8
@@ -18,7 +18,7 @@ _USABLE_MEMORY = 0.8
 
 def _cite(member: RedisMember, files: Files, directive: str, text: str, value: str = "") -> Finding:
     """Return a finding at the line of a directive. ``value`` would correct it in the running server."""
-    command = f"redis-cli -p {member.instance} config set {directive} {value}" if value and member.pid else ""
+    command = format_config_set(member, directive, value) if value and member.pid else ""
     location = files["locations"].get(directive, "")
     return Finding(member.host, text, location, member.instance, member.instance, command=command)
 

@@ -65,6 +65,12 @@ def list_instances(facts: RedisFacts) -> list[tuple[RedisMember, InstanceState]]
     return [(member, member.runtime.instance) for member in facts.members if member.runtime]
 
 
+def format_config_set(member: RedisMember, directive: str, value: object) -> str:
+    """Return the command that changes a running member. The packages of Valkey have no redis-cli."""
+    flavour = "valkey" if member.runtime and member.runtime.instance["server"].startswith("valkey") else "redis"
+    return f"{flavour}-cli -p {member.instance} config set {directive} {value}"
+
+
 def list_files(facts: RedisFacts) -> list[tuple[RedisMember, Files]]:
     """Return each member whose files are known, with them."""
     return [(member, member.files) for member in facts.members if member.files]

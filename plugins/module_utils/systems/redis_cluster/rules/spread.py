@@ -15,7 +15,17 @@ from ..config.directives import NO_FAILOVER
 from ..config.facts import Design, Files
 from ..config.memory import format_size
 from .checks import RUN_SPREAD
-from .shards import Copy, RedisFacts, Runtime, has_intended_gaps, list_files, list_instances, list_places, list_shards
+from .shards import (
+    Copy,
+    RedisFacts,
+    Runtime,
+    format_config_set,
+    has_intended_gaps,
+    list_files,
+    list_instances,
+    list_places,
+    list_shards,
+)
 
 
 def _get_design(facts: RedisFacts) -> Optional[Design]:
@@ -176,7 +186,7 @@ def _check_failover(facts: RedisFacts) -> Iterator[Finding]:
                 files["locations"][NO_FAILOVER],
                 member.instance,
                 member.instance,
-                command="" if member.is_drained else f"redis-cli -p {member.instance} config set {NO_FAILOVER} no",
+                command="" if member.is_drained else format_config_set(member, NO_FAILOVER, "no"),
                 is_intended=member.is_drained,
                 critical_hosts=_list_hosts([master]) if master else (),
                 level=None if master or is_everywhere else "medium",
@@ -214,7 +224,7 @@ def _check_shard_memory(facts: RedisFacts) -> Iterator[Finding]:
                     files["locations"]["maxmemory"],
                     replica.name,
                     replica.member.instance,
-                    command=f"redis-cli -p {replica.member.instance} config set maxmemory {limit}",
+                    command=format_config_set(replica.member, "maxmemory", limit),
                 )
 
 

@@ -125,7 +125,7 @@ def read_export(node: Node, member: TomcatMember) -> Export:
         if MAIN_FILES.get(apache.unit) != apache.main_file:
             raise HostError(
                 "the role reloads only the Apache of the distribution, by its unit. Let 'systemctl start apache2' or "
-                f"'httpd' serve the sites of {apache.main_file} first"
+                f"'systemctl start httpd' serve the sites of {apache.main_file} first"
             )
         with acting_as(apache.account):
             return {"apache": export_apache(apache)}
