@@ -55,7 +55,7 @@ def test_a_redis_cluster_runs_in_its_domain(guest: Guest) -> None:
 def test_keepalived_runs_its_check_and_sees_its_maintenance_file(guest: Guest) -> None:
     instance = {"name": "web", "virtual_router_id": 51, "addresses": [{"ip": VIP}], "track_scripts": ["nginx"]}
     script = {"name": "nginx", "service": "nginx.service", "interval": 10, "timeout": 60}
-    variables = {"keepalived_instances": [instance], "keepalived_scripts": [script]}
+    variables = {"keepalived_instances": [instance], "keepalived_scripts": [script], "ha_accept": ["vrrp-open"]}
     guest.run("systemctl start nginx")
     guest.provision("keepalived", {"keepalived": ["guest"]}, **variables)
     guest.run("systemctl stop nginx")
@@ -72,7 +72,8 @@ def confined(guest: Guest) -> Iterator[Guest]:
     """The guest, in which keepalived is confined as on EL."""
     module = shlex.quote(Path(__file__).with_name("keepalived_el.cil").read_text(encoding="utf-8"))
     relabel = "restorecon -RF /usr/sbin/keepalived /usr/libexec/keepalived /opt/systemctl"
-    guest.run("systemctl stop keepalived && rm -f /etc/keepalived/maintenance && mkdir -p /usr/libexec/keepalived")
+    # With its file, the role would leave it stopped.
+    guest.run("systemctl stop keepalived && rm -f /etc/keepalived/* && mkdir -p /usr/libexec/keepalived")
     guest.run(f"cp /usr/bin/systemctl /opt && echo {module} >el.cil && semodule -i el.cil && {relabel}")
     yield guest
     guest.run(f"systemctl stop keepalived nginx && semodule -r el && {relabel}")
