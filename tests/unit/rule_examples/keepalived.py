@@ -214,6 +214,7 @@ EXAMPLES: dict[str, Example] = {
     "health-check-fails": on_node(fail_script, host="n1"),
     "check-fails-on-member": on_node(fail_script, host="n1"),
     "check-fails-everywhere": build_failing_everywhere,
+    "check-dropped": on_node(lambda state: fail_script(state, "dropped"), host="n1"),
     "notify-script-failed": on_node(lambda state: fail_script(state, "takeover"), host="n1"),
     "cloud-address-not-routed": on_node(fail_provider, host="n1"),
     "lvs-no-forwarding": in_file("vrrp_script", NAT + "vrrp_script"),
