@@ -13,7 +13,7 @@ import re
 from collections.abc import Iterator
 
 import pytest
-from steadfast_examples import Example
+from steadfast_examples import ROOT, Example
 from steadfast_lab import tomcat
 from steadfast_lab.stand_ins import STAND_INS
 from steadfast_verbs import has_changed
@@ -29,6 +29,21 @@ printf '%s\\n' 'Name: keepalived' 'Version: 1' 'Release: 1' 'Summary: old' 'Lice
     %files %postun 'systemctl try-restart keepalived' >spec
 rpmbuild -bb --quiet --define "_topdir $PWD" spec && rpm --erase --justdb --noscripts keepalived && rpm -i RPMS/*/*.rpm
 """
+#: Commands that the docs and the remedies print, and that change nothing here.
+COMMANDS = {
+    "": "ip address; ss -ltnp; getent ahosts localhost; nft list ruleset; systemctl daemon-reload; "
+    "sysctl -w net.ipv4.conf.all.promote_secondaries=1; openssl rand -base64 256; timedatectl",
+    "heartbeat": "hbctl status; hbctl status --json; hbctl explain; hbctl events; hbctl check --live; hbctl metrics; "
+    "hbctl reload; hbctl cleanup; hbctl undrain; hbctl tool cl_status hbstatus; journalctl -e -u heartbeat; nginx -t",
+    "keepalived": "keepalived --config-test; journalctl -e -t steadfast-run; systemctl cat keepalived",
+    "pacemaker": "crm_mon -1 --inactive; crm_mon --one-shot --include=bans,failcounts; cibadmin --query; "
+    "crm_verify --live-check --verbose; crm_resource --cleanup --resource web-server; crm_resource --refresh; "
+    "crm_resource --clear --resource web; crm_resource --resource web --meta --delete-parameter target-role; "
+    "crm_attribute --type crm_config --name stop-all-resources --delete; corosync-cfgtool -s; corosync-cfgtool -R; "
+    "corosync-quorumtool -s; corosync-cmapctl nodelist; fence_ipmilan --help; journalctl -u corosync -u pacemaker",
+    "redis_cluster": "journalctl -u steadfast-redis@7000",
+    "tomcat": "journalctl -u steadfast-tomcat@main",
+}
 only_for = pytest.mark.only_for
 
 
@@ -80,6 +95,35 @@ def test_it_is_built_and_verified_and_a_second_run_changes_nothing(example: Exam
     example.provision()
     verify(example)
     assert not has_changed(example.provision())
+
+
+def run_with_sudo(example: Example, node: str, command: str) -> str:
+    return run(example, node, f"runuser -u admin -- sudo {command} </dev/null")
+
+
+def test_the_printed_commands_work_with_sudo(example: Example) -> None:
+    for command in f"{COMMANDS['']}; {COMMANDS[example.system]}".split("; "):
+        run_with_sudo(example, example.nodes[0], command)
+    run_with_sudo(example, example.nodes[0], "firewall-cmd --reload" if example.release == EL else "ufw reload")
+
+
+@only_for("redis_cluster")
+def test_the_remedy_of_the_checkup_works_with_sudo(example: Example) -> None:
+    def list_commands() -> list[str]:
+        example.check_playbook("steadfast.ha.checkup")
+        report = json.loads((example.directory / "checkup/report.json").read_text(encoding="utf-8"))
+        places = [place for finding in report["findings"] for place in finding["places"]]
+        return [place["command"] for place in places if "no-failover" in place["command"]]
+
+    page = (ROOT / "docs/systems/redis_cluster.md").read_text(encoding="utf-8")
+    [printed] = re.findall(r"`sudo (sh -c .*?)`", page)
+    printed = printed.replace("redis-cli", "valkey-cli") if example.release == EL else printed
+    [port] = re.findall(rf"{example.find_address('db1')}:(\d+)@\S+ \S*slave", run_with_sudo(example, "db1", printed))
+    setting = "config set cluster-replica-no-failover yes"
+    run_with_sudo(example, "db1", printed.replace("7000", port).replace("cluster nodes", setting))
+    [command] = list_commands()
+    assert run_with_sudo(example, "db1", command) == "OK"
+    assert list_commands() == []
 
 
 @only_for(UBUNTU)

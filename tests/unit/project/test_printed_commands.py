@@ -15,7 +15,7 @@ import pytest
 ROOT = Path(__file__).resolve().parents[3]
 _PACEMAKER = "help version verbose quiet output-as"
 #: Program -> options that its oldest and its newest version have. Add one only after you have found it in both.
-#: Sources: tools/ of Pacemaker 2.1.2 and 3.0.1, and the manuals of systemd 249, corosync 3.1.6 and firewalld 1.3.
+#: Sources: tools/ of Pacemaker 2.1.2 and 3.0.1, and the manuals of systemd 247, corosync 3.1.2 and firewalld 0.9.
 OPTIONS = {
     "cibadmin": f"{_PACEMAKER} create delete modify patch query replace scope xml-file xml-text xpath",
     "crm_attribute": f"{_PACEMAKER} delete lifetime name node query type update",

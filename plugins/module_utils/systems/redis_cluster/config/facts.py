@@ -52,6 +52,8 @@ class Files(TypedDict):
     exposures: list[Exposure]
     #: the password and each user -> a digest
     logins: dict[str, str]
+    #: how a command for the running instance begins, with its login; empty unless it runs
+    client: str
     #: of the rules that need more of the files than this
     findings: list[FindingData]
     #: the bytes that the processes of its host may use; 0 for rendered files, which ``check_configs`` judges

@@ -105,6 +105,7 @@ def add_files(node: Node, local: LocalInstance, state: InstanceState, running: O
     state["files"] = files
     findings = list(_check_data_files(local, files["locations"].get("dir", "")))
     if running:
+        files["client"] = _format_client(local, running)
         users = running.users or _guess_users(local, running, acl_text)
         files["exposures"] = list_running_exposures(config.extend(values), users, running.info["redis_version"])
         if local.is_foreign:
@@ -130,6 +131,15 @@ def _guess_users(local: LocalInstance, running: RunningSettings, acl_text: str) 
     if not local.is_foreign:
         return acl_text.splitlines()
     return [] if running.password else ["user default on nopass"]
+
+
+def _format_client(local: LocalInstance, running: RunningSettings) -> str:
+    """Return a command that takes one of Redis, and also works after sudo. The packages of Valkey have no redis-cli."""
+    program = "valkey-cli" if running.info.get("server_name") == "valkey" else "redis-cli"
+    if local.is_foreign:
+        return f"{program} -p {local.port}{' --askpass' if running.password else ''}"
+    password = f"$(cat {os.path.dirname(local.config_path)}/password)"
+    return f"""sh -c 'REDISCLI_AUTH={password} {program} -s {local.runtime_dir}/socket "$@"' -"""
 
 
 def _list_gaps(local: LocalInstance, running: RunningSettings) -> Iterator[str]:
@@ -160,7 +170,7 @@ def _judge_running(
         text = f"masterauth is no password of the user {user}" if password else "masterauth is not set"
         yield Finding("", text, location, port, critical_hosts=(), rule="masterauth-wrong")
     if running.has_damaged_aof:
-        command = f"{running.info.get('server_name', 'redis')}-cli -p {port} bgrewriteaof"
+        command = f"{_format_client(local, running)} bgrewriteaof"
         yield Finding("", "its AOF was damaged while the disk was full", "", port, command=command, rule="aof-damaged")
     if running.users:
         yield from check_logins(local.started.acl_text, running.users)

@@ -44,6 +44,7 @@ def describe_files(config: Config, locate: Locate, changed: Mapping[str, str]) -
         certificates=list(dict.fromkeys(config.resolve(config.get(name)) for name in certificates)),
         exposures=[],
         logins={},
+        client="",
         findings=[],
         node_memory=0,
         design=None,

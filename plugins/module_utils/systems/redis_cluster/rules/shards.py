@@ -66,9 +66,9 @@ def list_instances(facts: RedisFacts) -> list[tuple[RedisMember, InstanceState]]
 
 
 def format_config_set(member: RedisMember, directive: str, value: object) -> str:
-    """Return the command that changes a running member. The packages of Valkey have no redis-cli."""
-    flavour = "valkey" if member.runtime and member.runtime.instance["server"].startswith("valkey") else "redis"
-    return f"{flavour}-cli -p {member.instance} config set {directive} {value}"
+    """Return the command that changes a running member; '' if it does not answer."""
+    client = member.files["client"] if member.files else ""
+    return f"{client} config set {directive} {value}" if client else ""
 
 
 def list_files(facts: RedisFacts) -> list[tuple[RedisMember, Files]]:
