@@ -40,6 +40,8 @@ bugfixes:
   - heartbeat, keepalived, pacemaker - a ``url`` or ``tcp`` health check no longer takes a service whose workers are all busy for dead.
   - drill - the outage of a service that no probe has asked is "not tested", and ping is shown as the address only.
     No port of ``ha_client_ports`` is dropped in silence.
+  - pacemaker - the scope ``full`` no longer removes the property in which the agent of MySQL or Redis notes its primary.
+  - pacemaker - on EL, the default stickiness of 100 was never set, because each new CIB there has the value 1. The next run sets it.
   - drill, verify - MariaDB and MySQL are asked by a login that cannot get the client blocked.
   - tomcat - before a planned stop, a Tomcat sends the session values again that were changed without ``setAttribute``.
   - mod_jk - ``mod_jk_max_request_workers`` sets the number of Apache's workers.

@@ -19,6 +19,7 @@ from module_utils.systems.pacemaker.change.validate import check_certificate
 from module_utils.systems.pacemaker.config.cib import elements, fencing
 from module_utils.systems.pacemaker.config.cib.existing import find_unfenced_members
 from module_utils.systems.pacemaker.config.cib.rename import rename_nodes
+from module_utils.systems.pacemaker.config.corosync.parser import parse_config
 from module_utils.systems.pacemaker.read import state
 from module_utils.systems.pacemaker.read.cli import Cli
 from module_utils.systems.pacemaker.verbs import moves, operations
@@ -425,3 +426,22 @@ def test_a_node_that_may_still_run_is_not_removed(flag: str, new_cib: Element) -
 def test_a_certificate_that_qnetd_would_reject_is_renewed(signer: str, name: str, is_renewed: bool) -> None:
     cli = Cli(lambda arguments, _stdin: (0, "A\r\nB" if "-a" in arguments else 'Subject: "CN=pair"', ""), "")
     assert bool(check_certificate(cli, "nssdb", base64.b64encode(signer.encode()).decode(), name)) == is_renewed
+
+
+@pytest.mark.parametrize("name_line", ["name: node1", "name: db3", ""])
+@pytest.mark.parametrize("is_running", [True, False])
+def test_the_file_of_the_package_is_nobodys_cluster(name_line: str, is_running: bool) -> None:
+    """Debian's has the node node1. On Ubuntu, the node is named after the host."""
+    simulator = Simulator(2)
+    machine = Machine("db3", ["10.0.0.3", "10.0.1.3"])
+    machine.conf = (
+        "totem {\nversion: 2\ncluster_name: debian\n}\nquorum {\nprovider: corosync_votequorum\n}\n"
+        f"nodelist {{\nnode {{\n{name_line}\nnodeid: 1\nring0_addr: 127.0.0.1\n}}\n}}\n"
+    )
+    if is_running:
+        machine.loaded = parse_config(machine.conf).keys
+        machine.node_id = 1
+        machine.cib = {"exists": True, "version": [0, 4], "nodes": {"1": "db3"}, "cluster_name": "debian"}
+    simulator.machines.append(machine)
+    simulator.run()
+    assert len(simulator.list_peers(machine)) == 3

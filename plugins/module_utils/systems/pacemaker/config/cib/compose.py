@@ -43,6 +43,16 @@ def is_role_default(pair: Element) -> bool:
     return pair.get("id") == make_default_id(pair.get("name", ""), pair.get("value", ""))
 
 
+def is_platform_default(pair: Element) -> bool:
+    """Return whether a pair is still the stickiness with which each CIB begins on EL. pcs changes only its value."""
+    return (pair.get("id"), pair.get("value")) == ("build-resource-stickiness", "1")
+
+
+def is_default(pair: Element) -> bool:
+    """Return whether a pair is nobody's choice: the role or the platform has set it."""
+    return is_role_default(pair) or is_platform_default(pair)
+
+
 @dataclass(frozen=True)
 class DesiredPairs:
     """The pairs that a section should have. Declared values win over defaults."""
@@ -52,7 +62,7 @@ class DesiredPairs:
 
     def resolve(self, live_pairs: Iterable[Element]) -> dict[str, str]:
         """Return the pairs to set: the declared ones, and the defaults that no operator has overridden."""
-        overridden = {pair.get("name") for pair in live_pairs if not is_role_default(pair)}
+        overridden = {pair.get("name") for pair in live_pairs if not is_default(pair)}
         return {**{name: value for name, value in self.defaults.items() if name not in overridden}, **self.declared}
 
     def make_pair_id(self, set_id: str, name: str) -> str:

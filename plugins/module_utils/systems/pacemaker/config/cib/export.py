@@ -14,7 +14,7 @@ from xml.etree.ElementTree import Element
 
 from .....host.secret_lines import mask_after_keywords
 from .....pipeline.errors import ValidationError
-from .compose import WITHOUT_FENCING, compose_cib
+from .compose import WITHOUT_FENCING, compose_cib, is_platform_default
 from .describe import get_object_id
 from .elements import find_members, get_id, has_rule, is_move_constraint, list_section_sets, read_agent_name, read_pairs
 from .existing import find_existing_objects
@@ -170,7 +170,8 @@ class Export:
                 self._report(get_id(attribute_set), f"set {get_id(attribute_set)} of {section}, which has a rule")
                 continue
             for pair in attribute_set.findall("nvpair"):
-                values.setdefault(pair.get("name", ""), pair.get("value", ""))
+                if not is_platform_default(pair):
+                    values.setdefault(pair.get("name", ""), pair.get("value", ""))
         return values
 
     def _read_parameters(self, owner: Element, label: Optional[str] = None) -> Pairs:

@@ -17,7 +17,7 @@ from typing import Optional
 from xml.etree.ElementTree import Element
 
 from .....pipeline.errors import ValidationError
-from .compose import DesiredCib, DesiredPairs, is_role_default
+from .compose import DesiredCib, DesiredPairs, is_default, is_platform_default
 from .describe import PAIR_SECTIONS, Change, describe_objects, get_object_id, list_changes
 from .elements import (
     append_children,
@@ -97,15 +97,15 @@ def merge_cib(live: Element, desired: DesiredCib, scope: Scope) -> MergeResult:
 
 def _refuse_drift(live: Element, merged: Element, undeclared: Collection[str], desired: DesiredCib) -> None:
     """Raise ValidationError if the live CIB has undeclared objects, or declared ones with other settings."""
-    # a default of the role that has a new value is not drift
-    role_defaults = {
+    # a default that has a new value is not drift
+    defaults = {
         f"{label} {pair.get('name')}"
         for section, label in PAIR_SECTIONS.items()
         for pair in live.findall(f"configuration/{section}/*/nvpair")
-        if is_role_default(pair)
+        if is_default(pair)
     }
     live_objects, declared = (describe_objects(_drop_default_delays(cib)) for cib in (live, merged))
-    compared = {label: settings for label, settings in live_objects.items() if label not in role_defaults}
+    compared = {label: settings for label, settings in live_objects.items() if label not in defaults}
     drift = [f"{label} is not declared" for label in undeclared]
     drift += [
         change.message for change in list_changes(compared, declared, desired.secrets) if change.verb == "changes"
@@ -176,7 +176,9 @@ def _merge_pairs(cib: Element, section_name: str, desired: DesiredPairs, keep_un
                     if name not in desired.declared:
                         pair.set("id", desired.make_pair_id(get_id(attribute_set), name))
             # a second pair with a name that we set, or an undeclared one
-            elif name in values or not (keep_undeclared or name in protected or name in desired.defaults):
+            elif name in values or not (
+                keep_undeclared or name in {*protected, *desired.defaults} or _is_automatic(pair)
+            ):
                 attribute_set.remove(pair)
                 if not len(attribute_set):
                     section.remove(attribute_set)
@@ -188,6 +190,11 @@ def _merge_pairs(cib: Element, section_name: str, desired: DesiredPairs, keep_un
         section.append(target)
     for name, value in missing.items():
         target.append(make_element("nvpair", id=desired.make_pair_id(get_id(target), name), name=name, value=value))
+
+
+def _is_automatic(pair: Element) -> bool:
+    """Return whether the platform has set a pair, or the agent of a database, which notes its primary there."""
+    return is_platform_default(pair) or pair.get("name", "").endswith("_REPL_INFO")
 
 
 def _merge_node_pairs(node: Element, tag: str, values: Mapping[str, str]) -> None:
