@@ -4,15 +4,20 @@
 
 from __future__ import annotations
 
-from typing import Optional
+from typing import Optional, cast
 
 from ansible.plugins.action import ActionBase
 
 from ..module_utils.pipeline.errors import ValidationError
+from ..module_utils.pipeline.refusal import require_acceptance
 from ..module_utils.pipeline.rendered_files import mask_secrets
 from ..module_utils.pipeline.types import Variables
+from ..module_utils.systems.pacemaker.config.cib.near_misses import find_near_misses
+from ..module_utils.systems.pacemaker.config.cib.template import describe_xml, parse_template
+from ..module_utils.systems.pacemaker.config.cib.types import Configuration
 from ..plugin_utils.runtime.no_log import Result, run_hidden
 from ..plugin_utils.steps.results import FILES
+from ..plugin_utils.variables.acceptance import read_acceptance
 from ..plugin_utils.variables.pacemaker import convert_configuration
 
 
@@ -21,6 +26,9 @@ class ActionModule(ActionBase):
         result = dict(super().run(tmp, task_vars))
         try:
             configuration = convert_configuration(self._task.args.get("configuration"))
+            template = parse_template(describe_xml(str(self._task.args.get("xml") or "")))
+            near_misses = find_near_misses(cast(Configuration, configuration), template)
+            require_acceptance(near_misses, read_acceptance(task_vars or {}, self._templar.template))
         except ValidationError as error:
             return {**result, "failed": True, "msg": f"Nothing was changed. {error}"}
         arguments = {**self._task.args, "configuration": configuration}

@@ -36,6 +36,10 @@ options:
       - Parameters are checked against the metadata of the agents that this node has.
     type: dict
     required: true
+  xml:
+    description: More objects, as CIB XML that begins with C(<configuration>). See C(pacemaker_cib_template) of the role.
+    type: str
+    default: ""
   secrets:
     description:
       - Name of a resource, fence device or alert to parameters whose values are secrets.
@@ -153,6 +157,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.process import H
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change.patch import CibPatcher
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.cib.merge import Scope
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.cib.template import describe_xml
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import LAYOUT_OPTION
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
 
@@ -162,6 +167,7 @@ def main() -> None:
     module = NodeModule(
         argument_spec={
             "configuration": {"type": "dict", "required": True},
+            "xml": {"type": "str", "default": ""},
             "secrets": {"type": "dict", "default": {}, "no_log": True},
             "scope": {"type": "str", "choices": ["additive", "full", "refuse_on_drift"], "default": "additive"},
             "needs_agents": {"type": "bool", "default": True},
@@ -174,7 +180,12 @@ def main() -> None:
     )
     params = module.params
     patcher = CibPatcher(
-        make_cli(module), params["configuration"], params["secrets"], Scope(params["scope"]), params["nodes"]
+        make_cli(module),
+        params["configuration"],
+        params["secrets"],
+        Scope(params["scope"]),
+        params["nodes"],
+        xml=describe_xml(params["xml"]),
     )
     try:
         patcher.load_agents(required=params["needs_agents"])

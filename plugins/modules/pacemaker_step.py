@@ -18,7 +18,7 @@ attributes:
   check_mode:
     description: Changes nothing.
     support: partial
-    details: The steps V(write), V(stop) and V(reset) are skipped.
+    details: The steps V(write), V(keys), V(stop) and V(reset) are skipped.
   diff_mode:
     description: The plan shows the differences.
     support: none
@@ -27,13 +27,14 @@ options:
     description:
       - V(validate) runs C(corosync -t), C(crm_verify) and C(crm_simulate). For an upgrade, it updates package lists.
       - V(write) writes C(corosync.conf) and the key. While Pacemaker is stopped, it also renames nodes in the CIB.
+      - V(keys) writes the keys of Pacemaker Remote and of C(fence_xvm).
       - V(stop) stops Pacemaker and corosync. V(reset) also disables them, and sets their files aside.
       - V(password) sets the password of O(user), and authenticates pcs on O(pcs_hosts).
     type: str
-    choices: [validate, write, stop, reset, password]
+    choices: [validate, write, keys, stop, reset, password]
     default: validate
   config:
-    description: For V(validate), the result of M(steadfast.ha.cluster_render) for this node. It contains secrets.
+    description: For V(validate) and V(keys), the result of M(steadfast.ha.cluster_render) for this node. It contains secrets.
     type: dict
   content:
     description: For V(write), the text of C(corosync.conf).
@@ -68,12 +69,12 @@ copies:
   description: The dated copies of the files that were replaced or removed.
   type: list
   elements: str
-  returned: for the steps write and reset
+  returned: for the steps write, keys and reset
 """
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change import apply, pcs
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change import apply, keys, pcs
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change.validate import validate_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.corosync.parser import ParseError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import (
@@ -96,6 +97,11 @@ def _write_corosync_files(module: NodeModule) -> None:
         module.fail_json(msg=f"The new corosync.conf is invalid in line {error.line}: {error}")
     else:
         module.exit_json(changed=changed, copies=copies)
+
+
+def _write_keys(module: NodeModule) -> None:
+    changed, copies = keys.write_keys(module.params["config"]["keys"], module.params["layout"])
+    module.exit_json(changed=changed, copies=copies)
 
 
 def _stop_cluster_services(module: NodeModule) -> None:
@@ -129,6 +135,7 @@ def _set_password(module: NodeModule) -> None:
 _STEPS = {
     "validate": _validate_config,
     "write": _write_corosync_files,
+    "keys": _write_keys,
     "stop": _stop_cluster_services,
     "reset": _reset_node,
     "password": _set_password,
@@ -151,6 +158,7 @@ def main() -> None:
         },
         required_if=[
             ("step", "validate", ("config",)),
+            ("step", "keys", ("config",)),
             ("step", "write", ("content", "authkey")),
             ("step", "password", ("user", "password")),
         ],

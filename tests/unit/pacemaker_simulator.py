@@ -62,6 +62,7 @@ class Machine:
     other_addresses: list[str] = field(default_factory=list)
     cib: dict[str, Any] = field(default_factory=dict)
     manual_stop: str = ""
+    files: dict[str, bytes] = field(default_factory=dict)
 
 
 class Simulator:
@@ -122,9 +123,9 @@ class Simulator:
                 continue
             host_variables = {"host": host, "node_name": host, "addresses": machine.addresses, "members": members}
             variables[host] = {**_load_defaults(), **host_variables, **self.variables}
-            key = base64.b64decode(machine.key)
+            files = {**machine.files, "/etc/corosync/authkey": base64.b64decode(machine.key)}
             params[host] = PACEMAKER.parse_params(
-                HostInput(variables[host], [], lambda _path, key=key: key, bytes, self.request)
+                HostInput(variables[host], [], lambda path, files=files: files.get(path, b""), bytes, self.request)
             )
             state = self.read_state(machine)
             for path, value in (overrides or {}).items():
@@ -150,7 +151,8 @@ class Simulator:
     def _make_renderer(self, variables: dict[str, Any]) -> Any:
         def render(template: Any, computed: Any, path: str) -> Any:
             prefixed = {f"pacemaker_{name}": value for name, value in variables.items()}
-            text = self.edit_text(_compile(template.name).render(prefixed, computed=computed))
+            text = _compile(template.name).render(prefixed, computed=computed)
+            text = variables.get("cib_xml", text) if path == "cib.xml" else self.edit_text(text)
             content = add_header(text, [format_mark("pacemaker")], template.comment_style)
             return {"path": path, "template": template.name, "text": text, "content": content}
 

@@ -30,6 +30,7 @@ NOTHING_PENDING = {
     **dict.fromkeys(("missing_packages", "upgrades", "restart_reasons", "cib_changes", "cib_moves", "undeclared"), ()),
     **dict.fromkeys(("certificate_reason", "pcs_reason", "cib")),
     "findings": (),
+    "outdated_keys": {},
     "new_password": "",
     **dict.fromkeys(("enabled_units", "active_resources", "join_moves", "new_addresses", "diffs"), ()),
     **dict.fromkeys(("environment_differs", "agents_differ", "drop_ins_differ"), False),

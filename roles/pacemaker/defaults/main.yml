@@ -32,6 +32,7 @@ pacemaker_qnetd_ca: "{{ __pacemaker_qnetd_ca.content | default('') }}"
 
 # Templates
 pacemaker_config_template: corosync.conf.j2
+pacemaker_cib_template: cib.xml.j2
 pacemaker_environment_template: pacemaker.j2
 
 # Paths, units and the user
@@ -53,6 +54,8 @@ pacemaker_qnetd_service_name: corosync-qnetd.service
 
 # Key and password
 pacemaker_authkey: ""
+pacemaker_remote_key: ""
+pacemaker_fence_xvm_key: ""
 pacemaker_hacluster_password: ""
 pacemaker_manage_pcs: true
 

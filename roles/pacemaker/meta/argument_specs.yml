@@ -239,6 +239,12 @@ argument_specs:
         type: str
         default: corosync.conf.j2
         description: Template for C(corosync.conf). It must give the same text on all hosts.
+      pacemaker_cib_template:
+        type: str
+        default: cib.xml.j2
+        description: >-
+          Template with CIB XML for what the variables cannot say, such as bundles, tickets and defaults with rules. It is merged into the CIB.
+          It must give the same text on all hosts.
       pacemaker_environment_template:
         type: str
         default: pacemaker.j2
@@ -301,6 +307,18 @@ argument_specs:
         description:
           - The cluster's key in base64, 128 to 4096 bytes, best from a vault.
           - When empty, the key that any member has is used, and a random one is made only if none has one.
+      pacemaker_remote_key:
+        type: str
+        default: ""
+        no_log: true
+        description:
+          - The key of Pacemaker Remote, C(/etc/pacemaker/authkey), in base64, 16 to 4096 bytes, best from a vault.
+          - When empty, the key that any member has is used. A random one is made only if none has one, and a remote node or a bundle needs it.
+      pacemaker_fence_xvm_key:
+        type: str
+        default: ""
+        no_log: true
+        description: The same for the agent C(fence_xvm), and C(/etc/cluster/fence_xvm.key).
       pacemaker_hacluster_password:
         type: str
         default: ""
@@ -370,7 +388,7 @@ argument_specs:
             missing and
             refuses when something is there that they do not name, or name otherwise.
           - Whatever the scope, what operators switch by hand (C(target-role), C(is-managed), C(maintenance), C(maintenance-mode), standby, bans,
-            the constraints of a move) is left alone unless it is declared. So are bundles.
+            the constraints of a move) is left alone unless it is declared. So are bundles that were made by hand.
       pacemaker_absent:
         type: list
         elements: str

@@ -9,6 +9,13 @@
   ansible.builtin.include_tasks: agents.yml
   when: __cluster_plan.details.hosts.prepare | length > 0
 
+- name: Write the keys of Pacemaker Remote and fence_xvm
+  steadfast.ha.pacemaker_step:
+    step: keys
+    config: "{{ {'keys': __cluster_files.config['keys']} }}"
+    layout: "{{ __pacemaker_layout }}"
+  when: inventory_hostname in __cluster_plan.details.hosts['keys']
+
 - name: Get certificates for the quorum device
   ansible.builtin.include_tasks: certificate.yml
   when: __cluster_plan.details.hosts.certificate | length > 0

@@ -5,6 +5,7 @@
 - name: Push the changes of the CIB
   steadfast.ha.pacemaker_cib:
     configuration: "{{ __cluster_files.config.configuration }}"
+    xml: "{{ __cluster_files.config.cib_xml.text }}"
     secrets: "{{ pacemaker_secrets }}"
     scope: "{{ pacemaker_scope }}"
     nodes: "{{ __cluster_files.config.node_names.values() | list }}"

@@ -15,6 +15,7 @@ from .config.packages import list_packages
 from .config.params import parse_params
 from .config.render import (
     BOOT_DELAY,
+    CIB_XML,
     COROSYNC_CONF,
     ENVIRONMENT,
     GUARD_DROP_IN,
@@ -60,7 +61,7 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
 
 PACEMAKER: System[Params, State, Values, Config, Validation] = System(
     name="pacemaker",
-    templates=(COROSYNC_CONF, ENVIRONMENT, BOOT_DELAY, GUARD_DROP_IN),
+    templates=(COROSYNC_CONF, CIB_XML, ENVIRONMENT, BOOT_DELAY, GUARD_DROP_IN),
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
     compute_values=compute_values,

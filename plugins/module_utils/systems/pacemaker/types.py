@@ -50,6 +50,8 @@ class VariableParams(CommonParams):
     qdevice: Qdevice
     qnetd_ca: str
     authkey: str
+    remote_key: str
+    fence_xvm_key: str
     hacluster_password: str
     manage_pcs: bool
     packages: list[str]
@@ -74,6 +76,8 @@ class Params(VariableParams):
     configuration: Configuration
     #: the key that the node has now, in base64; empty if it has none
     current_authkey: str
+    #: the same for each path of a ``SharedKey``
+    current_keys: dict[str, str]
     #: the names of the secrets that this run replaces
     rotates: list[str]
     #: protocol -> the ranges of ports, [first, last], that the role opens; None if it does not manage the firewall
@@ -308,6 +312,16 @@ class KnownNode(TypedDict):
     is_member: bool
 
 
+class SharedKey(TypedDict):
+    """A key that all members share with other machines."""
+
+    path: str
+    #: in base64
+    content: str
+    #: its variable; all old members; some of the hosts; this run
+    source: Literal["variable", "cluster", "host", "random"]
+
+
 class Values(TypedDict):
     """The values of one host that depend on the other hosts."""
 
@@ -330,6 +344,7 @@ class Values(TypedDict):
     #: in base64
     authkey: str
     hacluster_password: str
+    keys: list[SharedKey]
     #: why the files of this host are set aside, or ''
     reset_reason: str
     #: whether this machine takes the place of a known node without having its files
@@ -375,6 +390,9 @@ class Config(TypedDict):
     drop_ins: list[RenderedFile]
     #: that of the params, with what corosync.conf decides about the fencing of a pair
     configuration: Configuration
+    cib_xml: RenderedFile
+    #: those of the values that the cluster needs
+    keys: list[SharedKey]
     #: whether an adopted cluster runs with these settings already, so that they work
     is_proven: bool
     #: the addresses that resources manage before this run
@@ -402,6 +420,8 @@ class Validation(CommonValidation):
     #: packages for which a newer version is available
     upgrades: list[str]
     environment_differs: bool
+    #: path of a ``SharedKey`` -> why it has to be written
+    outdated_keys: dict[str, str]
     agents_differ: bool
     drop_ins_differ: bool
     #: units of declared resources that start at boot

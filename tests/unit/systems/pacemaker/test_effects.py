@@ -123,6 +123,8 @@ WITHOUT_CASE = {
     "group": "the default of members and cluster_name",
     "cluster_network_enabled": "the default of addresses",
     "config_template": "test_plan.py: the action follows the rendered text",
+    "cib_template": "a test below",
+    **dict.fromkeys(("remote_key", "fence_xvm_key"), "test_keys.py"),
     "replace_config": "test_plan.py: a precondition",
     "adopted": "test_checkup.py: a precondition, and the footprint",
     "services": "test_plan.py: a precondition",
@@ -202,7 +204,9 @@ def describe_effect(cli: Cli, live: Element, cluster: Simulator, **variables: An
     config = plan_input.configs["db1"]
     validation: Any = {**NOTHING_PENDING, "errors": [], "warnings": [], "diffs": []}
     params = config["params"]
-    patcher = CibPatcher(cli, config["configuration"], params["secrets"], Scope(params["scope"]), ["db1", "db2"])
+    patcher = CibPatcher(
+        cli, config["configuration"], params["secrets"], Scope(params["scope"]), ["db1", "db2"], xml=config["cib_xml"]
+    )
     try:
         validate.compare_cib(patcher, live, config, validation)
     except ValidationError as error:

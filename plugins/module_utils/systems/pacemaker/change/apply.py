@@ -30,7 +30,7 @@ def write_files(layout: Layout, content: str, authkey: str) -> tuple[bool, list[
     """Write corosync.conf and the key (base64). Return whether anything has changed, and the dated copies."""
     config_path = get_config_path(layout)
     key_path = get_key_path(layout)
-    copies = [] if is_managed(read_text(config_path)) else _make_dated_copies(config_path, key_path)
+    copies = [] if is_managed(read_text(config_path)) else make_dated_copies(config_path, key_path)
     copies += _rename_nodes_on_disk(layout, content)
     if not os.path.isdir(layout["cib_dir"]):
         make_directories(layout["cib_dir"], 0o750)
@@ -53,7 +53,7 @@ def _rename_nodes_on_disk(layout: Layout, content: str) -> list[str]:
     )
     if cib is None or not is_stopped or not rename_nodes(cib, names):
         return []
-    copies = _make_dated_copies(layout["cib_dir"])
+    copies = make_dated_copies(layout["cib_dir"])
     # with the old signature, Pacemaker would take the file for damaged
     remove_file(f"{path}.sig")
     write_atomically(path, to_text(cib).encode(), 0o600, layout["user"], layout["user_group"])
@@ -72,14 +72,14 @@ def stop_services(cli: Cli, layout: Layout, *, disable: bool) -> None:
 def set_files_aside(layout: Layout) -> list[str]:
     """Remove corosync.conf, the key, the CIB and the tokens of pcs. Return the dated copies."""
     files = get_config_path(layout), get_key_path(layout), get_pcs_tokens_path(layout)
-    copies = _make_dated_copies(layout["cib_dir"], *files)
+    copies = make_dated_copies(layout["cib_dir"], *files)
     # Pacemaker would fall back on the backups beside cib.xml
     for path in (*sorted(glob.glob(f"{layout['cib_dir']}/cib*")), *files):
         remove_file(path)
     return copies
 
 
-def _make_dated_copies(*paths: str) -> list[str]:
+def make_dated_copies(*paths: str) -> list[str]:
     """Copy each path that exists to PATH.TIMESTAMP, and return the paths of the copies."""
     copies = {path: f"{path}.{time.strftime('%Y%m%dT%H%M%S')}" for path in paths if os.path.exists(path)}
     for path, copy in copies.items():

@@ -5,8 +5,9 @@
 from __future__ import annotations
 
 import itertools
+import os
 from collections.abc import Iterable, Iterator
-from typing import NamedTuple
+from typing import Literal, NamedTuple
 
 from ....pipeline.errors import group_by_message, raise_errors
 from ....pipeline.rendered_files import RenderedFile, format_location
@@ -42,7 +43,8 @@ def check_configs(cluster: PacemakerCluster) -> list[str]:
             *_check_against_variables(parsed, params),
             *_check_firewall_ports(parsed, params),
         ]
-        errors[host] = [*_format_messages(file, messages), *_compare_with_coordinator(cluster, host)]
+        errors[host] = [*_format_messages(file, messages), *_compare_with_coordinator(cluster, host, "corosync_conf")]
+        errors[host] += _compare_with_coordinator(cluster, host, "cib_xml")
         warnings[host] = _format_messages(file, [*_check_sections(parsed), *_check_addresses(parsed, params)])
     raise_errors(group_by_message(errors))
     return group_by_message(warnings)
@@ -66,18 +68,20 @@ def _format_messages(file: RenderedFile, messages: Iterable[_Message]) -> list[s
     ]
 
 
-def _compare_with_coordinator(cluster: PacemakerCluster, host: str) -> list[str]:
-    """Return an error if the rendered corosync.conf of a host differs from that of the coordinator."""
+def _compare_with_coordinator(
+    cluster: PacemakerCluster, host: str, key: Literal["corosync_conf", "cib_xml"]
+) -> list[str]:
+    """Return an error if a rendered file of a host differs from that of the coordinator."""
     coordinator = cluster.values[host]["coordinator"]
-    file = cluster.configs[host]["corosync_conf"]
-    reference = cluster.configs[coordinator]["corosync_conf"]
+    file = cluster.configs[host][key]
+    reference = cluster.configs[coordinator][key]
     pairs = itertools.zip_longest(file["text"].split("\n"), reference["text"].split("\n"))
     line = next((number for number, (text, other) in enumerate(pairs, start=1) if text != other), None)
     if line is None:
         return []
     return [
         f"{format_location(file, line)}: differs from the file of {coordinator}. All nodes need the same "
-        "corosync.conf, so its template must not use variables that differ between hosts"
+        f"{os.path.basename(file['path'])}, so its template must not use variables that differ between hosts"
     ]
 
 

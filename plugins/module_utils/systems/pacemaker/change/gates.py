@@ -10,6 +10,8 @@ from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Gate
 from ....pipeline import endings
 from ....pipeline.planning import vips
+from ..config.cib.near_misses import MISSPELT_OPTION
+from ..config.keys import KEY_REPLACED
 from ..read.replicas import NO_REPLICA_READY
 from .validate import STARTS_OUTSIDE_CLUSTER
 
@@ -104,6 +106,8 @@ GATES = (
     NO_REPLICA_READY,
     *endings.GATES,
     NEW_CHECK_FAILS,
+    MISSPELT_OPTION,
+    KEY_REPLACED,
     vips.VIP_IS_GATEWAY,
     vips.VIP_IN_USE,
 )

@@ -8,16 +8,17 @@ import copy
 import time
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import TypedDict
+from typing import Optional, TypedDict
 from xml.etree.ElementTree import Element, SubElement, fromstring
 
 from ....host.files import diff_texts
 from ....host.process import HostError
 from ....pipeline.errors import ValidationError
+from ....pipeline.rendered_files import RenderedFile
 from ..config.cib import describe
 from ..config.cib.agents import Agent
 from ..config.cib.compose import compose_cib
-from ..config.cib.elements import ensure_section, make_empty_cib, to_text, to_xml_value
+from ..config.cib.elements import ensure_section, get_id, make_empty_cib, to_text, to_xml_value
 from ..config.cib.existing import find_existing_objects
 from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
 from ..config.cib.link_fencing import LINK_FENCE_AGENT
@@ -25,6 +26,7 @@ from ..config.cib.link_monitors import LINK_AGENT
 from ..config.cib.merge import MergeResult, Scope, merge_cib
 from ..config.cib.resources import list_agent_names
 from ..config.cib.schema import parse_boolean
+from ..config.cib.template import parse_template
 from ..config.cib.types import Configuration, Secrets
 from ..config.layout import Layout
 from ..config.status import Status
@@ -63,13 +65,16 @@ class CibPatcher:
     #: the nodes that are, or will be, members
     members: Sequence[str]
     agents: dict[str, Agent] = field(default_factory=dict)
+    #: the rendered ``pacemaker_cib_template``
+    xml: Optional[RenderedFile] = None
 
     def load_agents(self, *, required: bool) -> None:
         """Read the metadata of the declared agents. If they are required, a missing one is an error."""
         read_agent = self.cli.require_agent if required and are_tools_installed() else self.cli.find_agent
         # the role installs its own agents after this check
         role_agents = (LINK_AGENT, CHECK_AGENT, CLOUD_AGENT, f"stonith:{LINK_FENCE_AGENT}")
-        names = [name for name in list_agent_names(self.configuration) if name not in role_agents]
+        declared = {*list_agent_names(self.configuration), *parse_template(self.xml).list_agent_names()}
+        names = sorted(declared.difference(role_agents))
         self.agents = {name: agent for name in names if (agent := read_agent(name))}
 
     def read_current_cib(self, layout: Layout) -> Element:
@@ -85,7 +90,9 @@ class CibPatcher:
         existing = find_existing_objects(live).with_members(self.members)
         if self.scope is Scope.FULL:
             existing = existing.for_full_scope()
-        return merge_cib(live, compose_cib(self.configuration, self.secrets, self.agents, existing), self.scope)
+        return merge_cib(
+            live, compose_cib(self.configuration, self.secrets, self.agents, existing, self.xml), self.scope
+        )
 
     def compare(self, live: Element) -> tuple[Report, str]:
         """Return what would change, and the patch that does it. The patch has secrets."""
@@ -131,7 +138,8 @@ class CibPatcher:
         errors = self.cli.verify_cib(merged)
         old_errors = self.cli.verify_cib(live) if errors else []
         if new_errors := [error for error in errors if error not in old_errors]:
-            raise ValidationError(f"crm_verify refuses the new CIB: {'; '.join(new_errors)}")
+            location = self._locate_error(merged, new_errors[-1])
+            raise ValidationError(f"{location}crm_verify refuses the new CIB: {'; '.join(new_errors)}")
         moves = self._list_new_moves(live, merged)
         managed = end_maintenance(merged)
         if to_text(managed) != to_text(merged):
@@ -139,6 +147,17 @@ class CibPatcher:
                 if move not in moves:
                     moves.append({**move, "message": f"{move['message']} when the maintenance ends"})
         return moves
+
+    def _locate_error(self, merged: Element, error: str) -> str:
+        """Return the place of the template's object without which crm_verify does not have an error, or ''."""
+        template = parse_template(self.xml)
+        rest = copy.deepcopy(merged)
+        for entry in reversed(template.list_objects()):
+            for parent in rest.findall("configuration//*"):
+                parent[:] = [child for child in parent if (child.tag, get_id(child)) != (entry.tag, get_id(entry))]
+            if error not in self.cli.verify_cib(rest):
+                return f"{template.locate(entry)}: in {entry.tag} {get_id(entry)}: "
+        return ""
 
     def _list_new_moves(self, before: Element, after: Element, *events: str) -> list[Move]:
         """Return the moves of resources that crm_simulate predicts for ``after``, but not for ``before``."""

@@ -12,6 +12,10 @@ from ....pipeline.errors import shorten_reasons
 from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.planning.vips import check_new_addresses
 from ....pipeline.refusal import require_acceptance
+from ..config.cib.elements import list_primitives
+from ..config.cib.near_misses import find_near_misses
+from ..config.cib.template import parse_template
+from ..config.keys import list_key_warnings, refuse_replaced_keys
 from ..config.nodes import list_resources_on
 from ..read.cluster import describe_cluster
 from ..rules.node import KINDS
@@ -23,6 +27,7 @@ class Phase(enum.Enum):
     """The phases of a run, in their order. The value is the key in ``details.hosts``."""
 
     PREPARE = "prepare"
+    KEYS = "keys"
     CERTIFICATE = "certificate"
     REMOVE = "remove"
     RESET = "reset"
@@ -70,7 +75,13 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
         cluster.validations[coordinator]["new_addresses"],
         [state["interfaces"] for state in cluster.states.values()],
     )
-    require_acceptance([*check_preconditions(change), *new_addresses], cluster.request.acceptance)
+    config = change.config
+    findings = [
+        *new_addresses,
+        *find_near_misses(config["configuration"], parse_template(config["cib_xml"])),
+        *refuse_replaced_keys(cluster),
+    ]
+    require_acceptance([*check_preconditions(change), *findings], cluster.request.acceptance)
 
     reload_hosts = [] if restarts_all else _select_reloading_hosts(change)
     loses_quorum = bool(reload_hosts) and not change.has_quorum(change.keys, change.list_node_ids(only_running=True))
@@ -107,8 +118,8 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
             pushes_cib=pushes_cib,
         ),
         expected={host: {"expected_nodes": joined["expected_nodes"]} for host in cluster.configs if has_stopped_node},
-        findings=new_addresses,
-        warnings=list(_list_warnings(change)),
+        findings=findings,
+        warnings=[*_list_warnings(change), *list_key_warnings(config["keys"])],
         new_hosts=[
             host
             for host, state in cluster.states.items()
@@ -176,6 +187,8 @@ def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iter
         yield Phase.PREPARE, Step(host, "set when Pacemaker may start", "a fenced node must not return too early")
     for unit in validation["enabled_units"]:
         yield Phase.PREPARE, Step(host, f"disable {unit} at boot", "Pacemaker starts it, and it must not run twice")
+    for path, reason in validation["outdated_keys"].items():
+        yield Phase.KEYS, Step(host, f"write {path}", reason)
     if validation["certificate_reason"]:
         yield Phase.CERTIFICATE, Step(host, "get a certificate from qnetd", validation["certificate_reason"])
     if change["stops_first"]:
@@ -247,7 +260,9 @@ def _plan_cib(change: ClusterChange) -> Iterator[_PhaseStep]:
 
 def _find_running_twice(change: ClusterChange) -> Iterator[tuple[str, list[str]]]:
     """Yield each new resource that is active on several hosts already, with these hosts."""
-    for name in change.config["params"]["expected_resources"]:
+    template = parse_template(change.config["cib_xml"])
+    names = [primitive.name for primitive in list_primitives(template.list_objects("resources"))]
+    for name in (*change.config["params"]["expected_resources"], *names):
         hosts = [host for host, entry in change.cluster.validations.items() if name in entry["active_resources"]]
         if len(hosts) > 1 and name not in change.state["resources"] and not change.state["maintenance_mode"]:
             yield name, hosts

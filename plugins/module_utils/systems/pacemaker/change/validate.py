@@ -37,6 +37,7 @@ from ..config.cib.resources import AgentInputs, build_resources
 from ..config.cib.schema import parse_boolean
 from ..config.cib.sections import build_alerts
 from ..config.cib.setup import Setup
+from ..config.cib.template import parse_template
 from ..config.corosync import qdevice
 from ..config.corosync.parser import Keys, find_value_line, list_nodes, parse_config
 from ..config.layout import AGENT_DIR, FENCE_AGENT_DIR, LIBRARY_DIR
@@ -51,6 +52,7 @@ from ..read.summary import read_promotion_scores
 from ..rules.local import find_starts_beside_unit
 from ..types import Config, Validation
 from .endings import find_endings
+from .keys import list_outdated_keys
 from .patch import CibPatcher
 from .pcs import check_pcs_setup, find_new_password
 
@@ -92,6 +94,7 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         missing_packages=missing,
         upgrades=find_upgrades(cli, upgradable),
         environment_differs=old_block != new_block,
+        outdated_keys=list_outdated_keys(config["keys"], params["layout"]),
         agents_differ=bool(find_differing(config["agents"])),
         drop_ins_differ=any(read_text(file["path"]) != file["content"] for file in config["drop_ins"]),
         enabled_units=[],
@@ -211,7 +214,7 @@ def _validate_cib(cli: Cli, config: Config, validation: Validation) -> None:
     values = config["values"]
     scope = Scope(params["scope"])
     members = list(config["node_names"].values())
-    patcher = CibPatcher(cli, config["configuration"], params["secrets"], scope, members)
+    patcher = CibPatcher(cli, config["configuration"], params["secrets"], scope, members, xml=config["cib_xml"])
     try:
         try:
             patcher.load_agents(required=not validation["missing_packages"])
@@ -278,7 +281,9 @@ def _affects_clients(move: Move, *cibs: Element) -> bool:
 
 def _validate_local_resources(cli: Cli, config: Config, validation: Validation) -> None:
     """Find what would start a declared resource beside the cluster. Raises ValidationError."""
-    index = build_resources(add_group_agents(config["configuration"], ExistingObjects()), AgentInputs({}, {}, {}), ())
+    template = parse_template(config["cib_xml"])
+    configuration = add_group_agents(config["configuration"], ExistingObjects())
+    index = build_resources(configuration, AgentInputs({}, {}, {}), (), template)
     resources = [index.by_name[name] for name in index.top_level]
     local = read_local_resources(cli.run, resources, network.read_links(cli.run))
     # A new node has no CIB yet, so every address would be new to it.
@@ -287,7 +292,7 @@ def _validate_local_resources(cli: Cli, config: Config, validation: Validation) 
         validation["new_addresses"] = network.probe_addresses(cli.run, addresses)
     layout = config["params"]["layout"]
     unsafe = [finding for primitive in list_primitives(resources) for finding in check_commands(primitive, layout)]
-    for alert in build_alerts(config["configuration"], {}):
+    for alert in build_alerts(configuration, {}) + template.list_objects("alerts"):
         unsafe += check_alert(alert, layout)
     validation["findings"] += [ROOT_COMMAND_UNSAFE.complete(finding).to_data() for finding in unsafe]
     for primitive in list_primitives(resources):
@@ -333,6 +338,7 @@ def _has_pending_changes(config: Config, validation: Validation) -> bool:
             change["removed_nodes"],
             config["in_run_maintenance"],
             validation["diffs"],
+            validation["outdated_keys"],
             validation["agents_differ"],
             validation["drop_ins_differ"],
             validation["enabled_units"],

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import fnmatch
+from collections.abc import Sequence
 
 from ....host.availability import PackageRequest, build_request
 from ..types import Config, Params, Validation
@@ -12,7 +13,7 @@ from .cib.types import GroupAgents
 from .distribution import Packages
 
 
-def choose_packages(params: Params, *, has_qdevice: bool) -> Packages:
+def choose_packages(params: Params, template_agents: Sequence[str], *, has_qdevice: bool) -> Packages:
     """Return the packages of the variables, or else those of the distribution."""
     distribution = params["distribution"]
     cluster = list(distribution["packages"])
@@ -27,6 +28,7 @@ def choose_packages(params: Params, *, has_qdevice: bool) -> Packages:
         agents += matches[0] if matches else [name]
     devices = params["configuration"]["fence_devices"]
     fence_agents = [(device["agent"] or "").rpartition(":")[2] for device in devices]
+    fence_agents += [name.rpartition(":")[2] for name in template_agents]
     for package, patterns in distribution["agent_programs"].items():
         if any(fnmatch.filter(fence_agents, pattern) for pattern in patterns):
             agents.append(package)

@@ -22,6 +22,7 @@ from .cib.link_monitors import list_containers, list_vips
 from .cib.schema import parse_boolean
 from .cib.types import Clone, Configuration, Group, Primitive, WebServer
 from .former_files import check_former_files
+from .keys import KEY_KINDS, check_key_variables
 from .layout import DEFAULT_LAYOUT, Layout, get_key_path
 from .units import list_declared_units
 
@@ -61,6 +62,7 @@ def parse_params(host_input: HostInput) -> Params:
 
     errors = check_members("pacemaker", dataclasses.replace(host_input, variables=variables))
     errors += [*_check_member_lists(params), *_check_secrets(params), *_check_transport(params)]
+    errors += check_key_variables(params)
     for name in _COROSYNC_VARIABLES:
         errors += check_single_line(f"pacemaker_{name}", variables[name])
         errors += _check_blanks(f"pacemaker_{name}", variables[name])
@@ -86,6 +88,7 @@ def parse_params(host_input: HostInput) -> Params:
         "layout": layout,
         "configuration": configuration,
         "current_authkey": base64.b64encode(host_input.read_node_file(get_key_path(layout))).decode(),
+        "current_keys": {path: base64.b64encode(host_input.read_node_file(path)).decode() for path in KEY_KINDS},
         "rotates": list(select_node_secrets(request, _SECRETS)) if request.verb == "rotate" else [],
         "open_ports": _list_open_ports(variables["firewall_openings"]) if opens_ports else None,
         "tolerates": _list_tolerated_findings(configuration),

@@ -15,7 +15,9 @@ from ....pipeline.render.templates import NoValues, Render, Template
 from ....pipeline.rendered_files import RenderedFile, format_location
 from ....pipeline.types import Action, Host
 from ..types import BootDelayValues, Config, CorosyncValues, NodeChange, Params, State, Values
+from .cib.existing import list_fencing_ids, read_properties
 from .cib.link_fencing import add_link_fencing, can_fence_without_link
+from .cib.template import CibTemplate, parse_template
 from .cib.types import Configuration
 from .corosync import qdevice
 from .corosync.changes import COMPARED_SECTIONS, compare_keys, find_secret_keys, needs_restart
@@ -26,6 +28,7 @@ from .corosync.qdevice import has_device
 from .corosync.timers import compute_detection_time, select_totem
 from .daemons import parse_environment
 from .databases import PAF, get_type
+from .keys import select_needed_keys
 from .layout import (
     AGENT_DIR,
     BUSY_PATH,
@@ -47,6 +50,8 @@ from .packages import choose_packages
 COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
 #: becomes a marked block in the distribution's file: its text, without the header
 ENVIRONMENT = Template("pacemaker", "pacemaker.j2", NoValues, "pacemaker_environment_template")
+#: is merged into the CIB, and never written to a node
+CIB_XML = Template("pacemaker", "cib.xml.j2", NoValues, "pacemaker_cib_template", comment_style="xml")
 #: path -> the file of the role. Pacemaker may start one at any time, so each comes after those that it needs.
 _SCRIPTS = {
     COMMON_PATH: "common.sh",
@@ -75,7 +80,9 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
     keys = parse_rendered(corosync_conf).keys
     nodes = index_nodes(keys)
     state = host.state
-    configuration = _adapt_fencing(host, keys)
+    cib_xml = render(CIB_XML, NoValues(), "cib.xml")
+    template = parse_template(cib_xml)
+    configuration = _adapt_fencing(host, keys, template)
     online_ids = {
         node_id
         for node_id, node in index_nodes(state["corosync"]["loaded"]).items()
@@ -83,6 +90,7 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
     }
     delay_ms = 0 if configuration["without_fencing"] else compute_detection_time(select_totem(keys), len(nodes))
     agents = [get_type(resource.get("agent") or "") for resource in configuration["resources"]]
+    agents += map(get_type, template.list_agent_names())
     boot_delay = BootDelayValues(delay_seconds=math.ceil(delay_ms / 1000))
     drop_ins = [render(BOOT_DELAY, boot_delay, get_boot_delay_path(params["layout"]))]
     if PAF in agents or state["cib"]["has_paf"]:
@@ -90,11 +98,13 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
     change = _derive_change(host, keys, corosync_conf["content"])
     return Config(
         corosync_conf=corosync_conf,
-        packages=choose_packages(params, has_qdevice=has_device(keys)),
+        packages=choose_packages(params, template.list_agent_names(), has_qdevice=has_device(keys)),
         environment=environment,
         agents=_list_agent_files(params["layout"]["cib_dir"]),
         drop_ins=drop_ins,
         configuration=configuration,
+        cib_xml=cib_xml,
+        keys=select_needed_keys(values["keys"], configuration, template),
         is_proven=params["adopted"] and state["quorate"] and change["action"] in ("none", "write"),
         current_addresses=state["cib"]["addresses"],
         joining_nodes={
@@ -126,19 +136,22 @@ def _list_agent_files(cib_dir: str) -> list[FileEntry]:
     ]
 
 
-def _adapt_fencing(host: PacemakerHost, keys: Keys) -> Configuration:
+def _adapt_fencing(host: PacemakerHost, keys: Keys, template: CibTemplate) -> Configuration:
     """Return the CIB variables with the fence delay and link fencing that fit this corosync.conf.
 
     Only in a pair whose halves both fence does it matter which one is faster.
     """
     configuration = host.params["configuration"]
     nodes = index_nodes(keys).values()
-    if not do_both_halves_fence(keys, str(configuration["properties"].get("no-quorum-policy"))):
+    properties = {**read_properties(template.cib), **configuration["properties"]}
+    if not do_both_halves_fence(keys, str(properties.get("no-quorum-policy"))):
         return {**configuration, "fence_delay": 0}
     links = [address for node in nodes if node.name == host.params["node_name"] for address in node.addresses.values()]
     if len(links) == 1 and can_fence_without_link(configuration["fence_devices"], links[0], host.state["interfaces"]):
         remaining_ids = [] if host.params["scope"] == "full" else host.state["cib"]["fencing_ids"]
-        return add_link_fencing(configuration, [node.name for node in nodes], remaining_ids)
+        return add_link_fencing(
+            configuration, [node.name for node in nodes], [*remaining_ids, *list_fencing_ids(template.cib)]
+        )
     return configuration
 
 
@@ -153,6 +166,7 @@ def parse_rendered(file: RenderedFile) -> ParsedConfig:
 def list_secrets(host: PacemakerHost) -> list[str]:
     """Return the values that no message and no diff may show."""
     declared = [value for pairs in host.params["secrets"].values() if pairs for value in _list_secret_values(pairs)]
+    declared += [key["content"] for key in host.values["keys"]]
     return [host.values["authkey"], host.values["hacluster_password"], *declared]
 
 

@@ -12,12 +12,13 @@ from collections.abc import Iterator
 from ....pipeline.errors import ValidationError, raise_errors
 from ..types import KnownNode, NodeValues, PacemakerCluster, Values
 from .identity import Identity, get_node_name, identify_cluster
+from .keys import choose_keys
 from .nodes import get_own_name
 
 #: variables that must be equal on all hosts
 _SHARED_VARIABLES = (
     "cluster_name transport links link_mode crypto_cipher crypto_hash totem quorum qdevice corosync_logging "
-    "authkey hacluster_password"
+    "authkey remote_key fence_xvm_key hacluster_password"
 ).split()
 
 
@@ -32,6 +33,7 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
     authkey = params["authkey"] or ("" if "key" in params["rotates"] else identity.authkey)
     authkey = authkey or base64.b64encode(secrets.token_bytes(256)).decode()
     password = params["hacluster_password"] or secrets.token_urlsafe(24)
+    keys = choose_keys(cluster, identity)
     # A machine that is set aside joins as a new one.
     stopped = [host for host, state in cluster.states.items() if state["manual_stop"] and host not in identity.resets]
     present = [node for node in nodes if node["host"] in cluster.params.keys() - stopped]
@@ -50,6 +52,7 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
             pcsd_nodes=[node["name"] for node in present if cluster.states[node["host"]]["units"]["pcsd"]["pid"]],
             authkey=authkey,
             hacluster_password=password,
+            keys=keys,
             reset_reason=identity.resets.get(host, ""),
             is_replacement=host in identity.replacements,
             stays_stopped=host in stopped,

@@ -16,7 +16,7 @@ _QNETD_NOTE = "qnetd is removed, too, if the role has installed it and it serves
 _SET_PROPERTY = ["crm_attribute", "--type=crm_config"]
 
 
-def describe_footprint(_variables: object, params: Params, _config: Optional[Config]) -> Footprint:
+def describe_footprint(_variables: object, params: Params, config: Optional[Config]) -> Footprint:
     """Return the footprint."""
     layout = params["layout"]
     services = layout["services"]
@@ -37,11 +37,12 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
         paths.START_PERMIT_PATH,
         params["environment_file"],
     ]
+    keys = [key["path"] for key in config["keys"]] if config else []
     if params["adopted"]:
         return Footprint(
             paths=files,
             # only the dated copies that the role makes
-            secrets=[f"{path}.2???????T??????" for path in (paths.get_key_path(layout), cib_dir)],
+            secrets=[f"{path}.2???????T??????" for path in (paths.get_key_path(layout), cib_dir, *keys)],
             foreign_secrets=["/var/lib/pacemaker/pengine"],
             notes=["the cluster was adopted. It gets its former files, and goes on with its present CIB and key"],
         )
@@ -65,6 +66,8 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
         ],
         secrets=[
             paths.get_key_path(layout),
+            *keys,
+            *(f"{path}.2???????T??????" for path in keys),
             paths.get_pcs_tokens_path(layout),
             f"{layout['pcsd_dir']}/pcs_users.conf",
             f"{layout['config_dir']}/qdevice/net/nssdb*",

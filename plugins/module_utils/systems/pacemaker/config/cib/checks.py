@@ -87,14 +87,6 @@ def convert_pairs(path: str, pairs: object) -> dict[str, str]:
     return {str(name): require_scalar(f"{path}.{name}", value) for name, value in pairs.items() if value is not None}
 
 
-def convert_options(path: str, pairs: Optional[Pairs], known: Collection[str]) -> dict[str, str]:
-    """Return options with their values as XML text. Raises ValidationError for a name that is not ``known``."""
-    options = convert_pairs(path, pairs)
-    for name in options:
-        require_known(path, "option", name, known)
-    return options
-
-
 def convert_parameters(path: str, pairs: Optional[Pairs], owner: str) -> dict[str, str]:
     """Return the parameters of a resource or alert (``owner``) as XML text. Raises ValidationError for a secret."""
     parameters = convert_pairs(path, pairs)

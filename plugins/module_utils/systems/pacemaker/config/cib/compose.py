@@ -1,25 +1,27 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Turns the CIB variables into the XML that the CIB should have."""
+"""Turns the CIB variables and the user's template into the XML that the CIB should have."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from typing import Optional
 from xml.etree.ElementTree import Element
 
 from .....pipeline.errors import ValidationError
-from . import fencing, sections
+from .....pipeline.rendered_files import RenderedFile
+from . import fencing, sections, template_objects
 from .agents import Agent
-from .checks import convert_options, convert_pairs, require_id, require_known, require_node
+from .checks import convert_pairs, require_id, require_known, require_node
 from .constraints import build_constraints
-from .elements import get_id, make_id
+from .elements import get_id, has_rule, make_id
 from .existing import ExistingObjects
 from .group_agents import add_group_agents, find_unused_agents
 from .link_monitors import add_link_monitors, find_unused_monitors
 from .resources import AgentInputs, build_resources
-from .schema import META, OPERATION_DEFAULTS, PROPERTIES, READ_ONLY_PROPERTIES
+from .schema import FENCING_SWITCHES, READ_ONLY_PROPERTIES
+from .template import CibTemplate, parse_template
 from .types import Configuration, Pairs, Secrets
 
 #: stored in the CIBs of running clusters, so it must not change
@@ -59,10 +61,17 @@ class DesiredPairs:
 
     defaults: Mapping[str, str]
     declared: Mapping[str, str]
+    #: whole sets, from the template
+    sets: Sequence[Element] = ()
+
+    @property
+    def names_in_sets(self) -> set[str]:
+        """The names that those of ``sets`` have that always apply."""
+        return {pair.get("name", "") for entry in self.sets if not has_rule(entry) for pair in entry}
 
     def resolve(self, live_pairs: Iterable[Element]) -> dict[str, str]:
         """Return the pairs to set: the declared ones, and the defaults that no operator has overridden."""
-        overridden = {pair.get("name") for pair in live_pairs if not is_default(pair)}
+        overridden = {pair.get("name") for pair in live_pairs if not is_default(pair)} | self.names_in_sets
         return {**{name: value for name, value in self.defaults.items() if name not in overridden}, **self.declared}
 
     def make_pair_id(self, set_id: str, name: str) -> str:
@@ -90,15 +99,24 @@ class DesiredCib:
     #: (resource or alert, parameter) of the secrets to set, and of those to remove
     secrets: frozenset[tuple[str, str]]
     removed_secrets: frozenset[tuple[str, str]]
+    template: CibTemplate
 
 
 def compose_cib(
-    configuration: Configuration, secrets: Secrets, agents: Mapping[str, Agent], existing: ExistingObjects
+    configuration: Configuration,
+    secrets: Secrets,
+    agents: Mapping[str, Agent],
+    existing: ExistingObjects,
+    xml: Optional[RenderedFile] = None,
 ) -> DesiredCib:
     """Build the declared content of the CIB from the variables. Raises ValidationError for the first error.
 
     ``agents`` has the metadata of the agents that are installed. The parameters of other agents are not checked.
+    ``xml`` is the rendered template.
     """
+    template = parse_template(xml)
+    existing = template_objects.add_names(existing, template)
+    configuration = template_objects.add_single_pairs(configuration, template)
     configuration = add_group_agents(add_link_monitors(configuration, existing), existing)
     secret_values = {owner: convert_pairs(f"pacemaker_secrets.{owner}", pairs) for owner, pairs in secrets.items()}
     removed_secrets = frozenset(
@@ -108,8 +126,10 @@ def compose_cib(
         owner: [name for name in names if (owner, name) not in removed_secrets]
         for owner, names in existing.secrets.items()
     }
-    index = build_resources(configuration, AgentInputs(agents, secret_values, kept_secrets), existing.nodes)
-    alerts = sections.build_alerts(configuration, secret_values)
+    inputs = AgentInputs(agents, secret_values, kept_secrets)
+    template_objects.complete_objects(template, inputs)
+    index = build_resources(configuration, inputs, existing.nodes, template)
+    alerts = sections.build_alerts(configuration, secret_values) + template.list_objects("alerts")
     owners = [
         get_id(element) for element in (*index.by_name.values(), *alerts) if element.tag in ("primitive", "alert")
     ]
@@ -122,6 +142,8 @@ def compose_cib(
     resource_names = {*index.by_name, *existing.resources} - absent
     tag_names = {*(tag["name"] for tag in configuration.get("tags") or ()), *existing.tags} - absent
     constraints = build_constraints(configuration, resource_names | tag_names, index.nodes)
+    constraints += template.list_objects("constraints")
+    template_objects.check_references(template, resource_names | tag_names, index.nodes, absent)
     absent |= find_unused_agents(existing, index.by_name, absent)
     if "link_monitor_enabled" in configuration:
         absent |= find_unused_monitors(existing, {*index.by_name, *map(get_id, constraints)}, absent)
@@ -131,8 +153,9 @@ def compose_cib(
         if resource.get("class") == "stonith":
             devices[name] = fencing.read_targets(resource)
     devices = {name: targets for name, targets in devices.items() if name not in absent}
-    properties = _compose_properties(configuration)
+    properties = _add_sets(_compose_properties(configuration), template, "crm_config")
     fence_levels = sections.build_fence_levels(configuration, devices, index.nodes)
+    fence_levels += template.list_objects("fencing-topology")
     if properties.declared["stonith-enabled"] == "true":
         watchdog = existing.watchdog or fencing.has_watchdog({**properties.defaults, **properties.declared})
         _require_fencing(existing.members, devices, fence_levels, watchdog)
@@ -145,20 +168,15 @@ def compose_cib(
         if configuration.get("fence_delay") and len(existing.members) == 2 and not has_own_delay:
             fencing.add_default_delay(declared_devices, fence_levels, existing.members, configuration["fence_delay"])
 
+    resource_defaults = DesiredPairs(
+        convert_pairs("pacemaker_default_resource_defaults", configuration.get("default_resource_defaults")),
+        convert_pairs("pacemaker_resource_defaults", configuration.get("resource_defaults")),
+    )
+    operation_defaults = convert_pairs("pacemaker_operation_defaults", configuration.get("operation_defaults"))
     return DesiredCib(
         properties=properties,
-        resource_defaults=DesiredPairs(
-            convert_options(
-                "pacemaker_default_resource_defaults", configuration.get("default_resource_defaults"), META
-            ),
-            convert_options("pacemaker_resource_defaults", configuration.get("resource_defaults"), META),
-        ),
-        operation_defaults=DesiredPairs(
-            {},
-            convert_options(
-                "pacemaker_operation_defaults", configuration.get("operation_defaults"), OPERATION_DEFAULTS
-            ),
-        ),
+        resource_defaults=_add_sets(resource_defaults, template, "rsc_defaults"),
+        operation_defaults=_add_sets(DesiredPairs({}, operation_defaults), template, "op_defaults"),
         node_attributes=_convert_by_node(
             "pacemaker_node_attributes", configuration.get("node_attributes"), index.nodes
         ),
@@ -169,12 +187,21 @@ def compose_cib(
         constraints=constraints,
         fence_levels=fence_levels,
         alerts=alerts,
-        acls=sections.build_acls(configuration, set(existing.acl_roles) - absent),
-        tags=sections.build_tags(configuration, {*resource_names, *map(get_id, constraints)}),
+        acls=sections.build_acls(configuration, set(existing.acl_roles) - absent) + template.list_objects("acls"),
+        tags=sections.build_tags(configuration, {*resource_names, *map(get_id, constraints)})
+        + template.list_objects("tags"),
         absent=absent,
         secrets=frozenset((owner, name) for owner, pairs in secret_values.items() for name in pairs),
         removed_secrets=removed_secrets,
+        template=template,
     )
+
+
+def _add_sets(pairs: DesiredPairs, template: CibTemplate, section: str) -> DesiredPairs:
+    """Return the pairs of the variables together with the template's sets. Raises ValidationError."""
+    result = replace(pairs, sets=template_objects.list_own_sets(template, section))
+    template_objects.check_precedence(template, section, pairs.declared, pairs.defaults.keys() - result.names_in_sets)
+    return result
 
 
 def _compose_properties(configuration: Configuration) -> DesiredPairs:
@@ -188,12 +215,14 @@ def _compose_properties(configuration: Configuration) -> DesiredPairs:
 
 
 def _convert_properties(variable: str, properties: Optional[Pairs]) -> dict[str, str]:
-    if "stonith-enabled" in (properties or ()):
-        raise ValidationError(
-            f"{variable}.stonith-enabled: is set by the role. Remove it. "
-            "To disable fencing, see pacemaker_without_fencing"
-        )
-    return convert_options(variable, properties, PROPERTIES - READ_ONLY_PROPERTIES)
+    for name in properties or ():
+        if name in FENCING_SWITCHES:
+            raise ValidationError(
+                f"{variable}.{name}: is set by the role. Remove it. To disable fencing, see pacemaker_without_fencing"
+            )
+        if name in READ_ONLY_PROPERTIES:
+            raise ValidationError(f"{variable}.{name}: is set by the cluster. Remove it")
+    return convert_pairs(variable, properties)
 
 
 def _require_fencing(

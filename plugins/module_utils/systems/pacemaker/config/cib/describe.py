@@ -14,7 +14,16 @@ from typing import Literal, NamedTuple
 from xml.etree.ElementTree import Element, indent
 
 from .....host.secret_lines import is_plain_value
-from .elements import find_members, find_secret_owners, get_id, has_rule, list_section_sets, read_agent_name, to_text
+from .elements import (
+    find_members,
+    find_secret_owners,
+    get_id,
+    has_rule,
+    list_section_sets,
+    read_agent_name,
+    read_pairs,
+    to_text,
+)
 from .schema import RESOURCE_TAGS, SET_TAGS, is_secret, parse_duration_ms
 
 #: shown instead of a secret
@@ -52,7 +61,9 @@ def describe_objects(cib: Element) -> Objects:
             if has_rule(attribute_set):
                 objects[f"{label} set {get_id(attribute_set)}"] = {"": describe_element(attribute_set)}
                 continue
-            for pair in attribute_set.findall("nvpair"):
+            if links := _describe_links(attribute_set):
+                objects[f"{label} set {get_id(attribute_set)}"] = {"": links}
+            for pair in attribute_set.findall("nvpair[@name]"):
                 objects.setdefault(f"{label} {pair.get('name')}", {"": pair.get("value", "")})
     for node in cib.findall("configuration/nodes/node"):
         for tag, label in (("instance_attributes", _NODE_ATTRIBUTE), ("utilization", "capacity of node")):
@@ -89,19 +100,31 @@ def _add_resource(objects: Objects, resource: Element, parent: str) -> None:
 
 def _list_settings(element: Element) -> Iterator[tuple[str, str]]:
     """Yield name and value of each setting of a CIB object: attributes, parameters and operations."""
-    if element.tag == "primitive":
+    if element.tag in ("primitive", "template"):
         yield "agent", read_agent_name(element)
     for name, value in element.attrib.items():
         if name not in ("id", "class", "provider", "type"):
             yield name, value
     for position, child in enumerate(element, start=1):
         if child.tag in SET_TAGS and not has_rule(child):
-            for pair in child.findall("nvpair"):
-                yield f"{_SET_LABELS.get(child.tag, child.tag)}.{pair.get('name')}", pair.get("value", "")
-        elif child.tag == "operations":
+            for name, value in read_pairs(element, child.tag).items():
+                yield f"{_SET_LABELS.get(child.tag, child.tag)}.{name}", value
+            if links := _describe_links(child):
+                yield f"{child.tag} {position}", links
+        elif child.tag == "operations" and len(child):
             yield from map(_describe_operation, child)
-        elif child.tag not in RESOURCE_TAGS:
+        elif child.tag not in RESOURCE_TAGS and (child.tag != "operations" or child.get("id-ref")):
             yield f"{child.tag} {position}", describe_element(child)
+
+
+def _describe_links(attribute_set: Element) -> str:
+    """Return what a set without a rule has beside its values: a score, and references to other sets and pairs."""
+    return " ".join(
+        f"{name}={element.get(name)}"
+        for element in attribute_set.iter()
+        for name in ("score", "id-ref")
+        if element.get(name)
+    )
 
 
 def _describe_operation(operation: Element) -> tuple[str, str]:

@@ -26,6 +26,8 @@ CLOUD_ID_PREFIX = "steadfast-cloud-"
 MONITOR_ID_PREFIXES = (LINK_ID_PREFIX, CHECK_ID_PREFIX)
 #: the fence device that only waits; see ``link_fencing``
 LINK_FENCE_DEVICE = f"{LINK_ID_PREFIX}fence"
+#: starts the id of the meta attributes of a bundle that comes from the user's template
+OWN_BUNDLE_ID_PREFIX = "steadfast-bundle-"
 _UNIT_SUFFIXES = (".service", ".socket", ".mount", ".timer", ".path")
 
 
@@ -103,13 +105,14 @@ def has_rule(element: Element) -> bool:
     return element.find("rule") is not None
 
 
+def read_score(attribute_set: Element) -> float:
+    """Return the score of a set of name-value pairs."""
+    score = attribute_set.get("score", "0")
+    return float(score) if re.fullmatch(r"[+-]?([0-9]+|INFINITY)", score) else 0
+
+
 def sort_sets(attribute_sets: Iterable[Element]) -> list[Element]:
     """Return sets of name-value pairs in the order in which Pacemaker reads them: the highest score comes first."""
-
-    def read_score(attribute_set: Element) -> float:
-        score = attribute_set.get("score", "0")
-        return float(score) if re.fullmatch(r"[+-]?([0-9]+|INFINITY)", score) else 0
-
     return sorted(attribute_sets, key=read_score, reverse=True)
 
 
@@ -150,6 +153,15 @@ def find_members(resource: Element) -> list[Element]:
     return [child for child in resource if child.tag in RESOURCE_TAGS]
 
 
+def find_dependencies(entry: Element) -> set[str]:
+    """Return the resources and tags that a constraint or a fence level refers to."""
+    names = [entry.get(name, "") for name in ("rsc", "with-rsc", "first", "then")]
+    names += map(get_id, entry.iter("resource_ref"))
+    if entry.tag == "fencing-level":
+        names += entry.get("devices", "").split(",")
+    return set(filter(None, names))
+
+
 def find_secret_owners(cib: Element) -> list[Element]:
     """Return the elements whose secrets ``pacemaker_secrets`` can set: primitives and alerts."""
     return [*cib.findall("configuration/resources//primitive"), *cib.findall("configuration/alerts/alert")]
@@ -171,8 +183,12 @@ def is_move_constraint(element: Element) -> bool:
 
 
 def list_bundled_ids(cib: Element) -> set[str]:
-    """Return the ids of all bundles, and of the primitives in them."""
-    bundles = cib.findall("configuration/resources/bundle")
+    """Return the ids of the bundles that were made by hand, and of the primitives in them."""
+    bundles = [
+        bundle
+        for bundle in cib.findall("configuration/resources/bundle")
+        if not any(get_id(child).startswith(OWN_BUNDLE_ID_PREFIX) for child in bundle)
+    ]
     return {get_id(element) for bundle in bundles for element in (bundle, *bundle.findall("primitive"))}
 
 

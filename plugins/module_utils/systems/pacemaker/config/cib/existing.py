@@ -33,7 +33,7 @@ class ExistingObjects:
     #: the nodes that need a fence device
     members: Collection[str] = ()
     resources: Collection[str] = ()
-    #: the resources that are bundles, or in one
+    #: the resources that are bundles which were made by hand, or in one
     bundled: Collection[str] = ()
     fence_devices: fencing.DeviceTargets = field(default_factory=dict)
     #: whether nodes self-fence with a watchdog

@@ -16,11 +16,20 @@ from .....host.secret_lines import mask_after_keywords
 from .....pipeline.errors import ValidationError
 from .compose import WITHOUT_FENCING, compose_cib, is_platform_default
 from .describe import get_object_id
-from .elements import find_members, get_id, has_rule, is_move_constraint, list_section_sets, read_agent_name, read_pairs
+from .elements import (
+    find_dependencies,
+    find_members,
+    get_id,
+    has_rule,
+    is_move_constraint,
+    list_section_sets,
+    read_agent_name,
+    read_pairs,
+)
 from .existing import find_existing_objects
 from .export_constraints import export_colocation, export_location, export_order, read_role
 from .merge import Scope, merge_cib
-from .merge_sections import find_dependencies
+from .near_misses import describe_near_miss
 from .schema import (
     CLONE_META,
     META,
@@ -154,13 +163,11 @@ class Export:
                 f"{WITHOUT_FENCING}. "
                 "If you do not accept that, declare fence devices instead."
             )
-        self.configuration["properties"] = _select_pairs(
-            properties, PROPERTIES - READ_ONLY_PROPERTIES - SWITCHED_PROPERTIES
-        )
-        self.configuration["resource_defaults"] = _select_pairs(
-            self._read_section("rsc_defaults"), META - SWITCHED_META
-        )
-        self.configuration["operation_defaults"] = _select_pairs(self._read_section("op_defaults"), OPERATION_DEFAULTS)
+        # Agents keep their state in other properties.
+        chosen = PROPERTIES - READ_ONLY_PROPERTIES - SWITCHED_PROPERTIES
+        self.configuration["properties"] = {name: value for name, value in properties.items() if name in chosen}
+        self.configuration["resource_defaults"] = _select_meta(self._read_section("rsc_defaults"), META)
+        self.configuration["operation_defaults"] = _select_meta(self._read_section("op_defaults"), OPERATION_DEFAULTS)
 
     def _read_section(self, section: str) -> dict[str, str]:
         """Return the name-value pairs of a CIB section. A set with a rule is reported as not expressible."""
@@ -356,13 +363,18 @@ def _export_acl_role(element: Element) -> AclRole:
     return AclRole(name=get_id(element), description=element.get("description"), permissions=permissions)
 
 
-def _select_pairs(values: Mapping[str, str], names: Collection[str]) -> Pairs:
-    return {name: value for name, value in values.items() if name in names}
+def _select_meta(values: Mapping[str, str], known: Collection[str]) -> Pairs:
+    """Return the pairs without the switches of operators, secrets, and the names that a run would refuse."""
+    return {
+        name: value
+        for name, value in values.items()
+        if not (name in SWITCHED_META or is_secret(name) or describe_near_miss(name, known))
+    }
 
 
 def _read_meta(resource: Element) -> Pairs:
     known = CLONE_META if resource.tag == "clone" else META
-    return _select_pairs(read_pairs(resource, "meta_attributes"), known - SWITCHED_META)
+    return _select_meta(read_pairs(resource, "meta_attributes"), known)
 
 
 def _is_exportable(resource: Element) -> bool:

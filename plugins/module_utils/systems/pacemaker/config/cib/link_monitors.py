@@ -103,13 +103,17 @@ def place_monitor(monitor: str, configuration: Configuration, existing: Existing
     if parse_boolean(to_xml_value(properties.get("symmetric-cluster"))) is False:
         is_member = Expression(attribute="#kind", operation="eq", value="cluster")
         yield _make_location(f"{monitor}-on-members", clone, "0", is_member)
-    declares_remote_node = any(
+    if declares_remote_node(configuration) or existing.has_remote_nodes:
+        is_remote = Expression(attribute="#kind", operation="ne", value="cluster")
+        yield {**_make_location(f"{monitor}-not-remote", clone, "-INFINITY", is_remote), "discovery": "never"}
+
+
+def declares_remote_node(configuration: Configuration) -> bool:
+    """Return whether the variables have a remote or a guest node."""
+    return any(
         resource.get("agent") == "ocf:pacemaker:remote" or "remote-node" in (resource.get("meta") or ())
         for resource in configuration.get("resources") or ()
     )
-    if declares_remote_node or existing.has_remote_nodes:
-        is_remote = Expression(attribute="#kind", operation="ne", value="cluster")
-        yield {**_make_location(f"{monitor}-not-remote", clone, "-INFINITY", is_remote), "discovery": "never"}
 
 
 def find_unused_monitors(existing: ExistingObjects, declared: Collection[str], absent: Collection[str]) -> set[str]:

@@ -4,14 +4,14 @@
 
 In every scope, secrets and the switches of operators stay unless they are declared: target-role, is-managed and
 maintenance of a resource, maintenance-mode of the cluster, attributes of nodes, and the constraints of a move.
-So do bans that were made by hand, and bundles, which the variables cannot express.
+So do bans and bundles that were made by hand.
 """
 
 from __future__ import annotations
 
 import copy
 import enum
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 from xml.etree.ElementTree import Element
@@ -39,6 +39,7 @@ from .fencing import DELAY_ID_PREFIX
 from .merge_sections import Keep, merge_sections
 from .reuse_ids import is_equivalent, reuse_ids
 from .schema import READ_ONLY_PROPERTIES, RESOURCE_TAGS, SWITCHED_META, SWITCHED_PROPERTIES
+from .template_objects import check_ids
 
 #: section -> tag and id of a new set in it, and the names that stay in every scope
 _PAIR_SETS = {
@@ -87,6 +88,7 @@ def merge_cib(live: Element, desired: DesiredCib, scope: Scope) -> MergeResult:
         label for label in live_objects if label not in declared_objects and get_object_id(label) not in desired.absent
     )
     merged = _build_merged_cib(live, desired, Keep.ALL if scope is Scope.ADDITIVE else Keep.PROTECTED)
+    check_ids(desired.template, live, merged)
     merged_objects = describe_objects(merged)
     if scope is Scope.REFUSE_ON_DRIFT:
         _refuse_drift(live, merged, [label for label in undeclared if label not in merged_objects], desired)
@@ -142,9 +144,9 @@ def _build_merged_cib(live: Element, desired: DesiredCib, keep: Keep) -> Element
     """Return a copy of the live CIB with the declared content. ``keep`` selects the undeclared objects that stay."""
     cib = copy.deepcopy(live)
     keep_undeclared = keep is Keep.ALL
-    _merge_pairs(cib, "crm_config", desired.properties, keep_undeclared)
-    _merge_pairs(cib, "rsc_defaults", desired.resource_defaults, keep_undeclared)
-    _merge_pairs(cib, "op_defaults", desired.operation_defaults, keep_undeclared)
+    _merge_pairs(cib, "crm_config", desired.properties, desired.absent, keep_undeclared)
+    _merge_pairs(cib, "rsc_defaults", desired.resource_defaults, desired.absent, keep_undeclared)
+    _merge_pairs(cib, "op_defaults", desired.operation_defaults, desired.absent, keep_undeclared)
     for node in ensure_section(cib, "nodes"):
         name = node.get("uname", "")
         _merge_node_pairs(node, "instance_attributes", desired.node_attributes.get(name, {}))
@@ -155,16 +157,21 @@ def _build_merged_cib(live: Element, desired: DesiredCib, keep: Keep) -> Element
     return cib
 
 
-def _merge_pairs(cib: Element, section_name: str, desired: DesiredPairs, keep_undeclared: bool) -> None:
+def _merge_pairs(
+    cib: Element, section_name: str, desired: DesiredPairs, absent: Collection[str], keep_undeclared: bool
+) -> None:
     """Set the declared cluster properties, resource defaults or operation defaults in a CIB, in place."""
     set_tag, new_set_id, protected = _PAIR_SETS[section_name]
-    plain_sets = [entry for entry in cib.findall(f"configuration/{section_name}/*") if not has_rule(entry)]
+    own_ids = set(map(get_id, desired.sets))
+    others = [
+        entry for entry in cib.findall(f"configuration/{section_name}/*") if get_id(entry) not in {*own_ids, *absent}
+    ]
+    plain_sets = [entry for entry in others if not has_rule(entry)]
     values = desired.resolve(pair for entry in plain_sets for pair in entry.findall("nvpair"))
-    if not has_section(cib, section_name) and not values:
+    if not has_section(cib, section_name) and not values and not desired.sets:
         return
     section = ensure_section(cib, section_name)
-    if not keep_undeclared:
-        section[:] = plain_sets
+    _merge_sets(section, desired.sets, others if keep_undeclared else plain_sets)
     missing = dict(values)
     for attribute_set in plain_sets:
         for pair in list(attribute_set):
@@ -176,7 +183,7 @@ def _merge_pairs(cib: Element, section_name: str, desired: DesiredPairs, keep_un
                     if name not in desired.declared:
                         pair.set("id", desired.make_pair_id(get_id(attribute_set), name))
             # a second pair with a name that we set, or an undeclared one
-            elif name in values or not (
+            elif name in {*values, *desired.names_in_sets} or not (
                 keep_undeclared or name in {*protected, *desired.defaults} or _is_automatic(pair)
             ):
                 attribute_set.remove(pair)
@@ -184,12 +191,26 @@ def _merge_pairs(cib: Element, section_name: str, desired: DesiredPairs, keep_un
                     section.remove(attribute_set)
     if not missing:
         return
-    target = next((entry for entry in section if entry.tag == set_tag and not has_rule(entry)), None)
+    target = next((entry for entry in plain_sets if entry.tag == set_tag and entry in list(section)), None)
     if target is None:
         target = make_element(set_tag, id=new_set_id)
         section.append(target)
     for name, value in missing.items():
         target.append(make_element("nvpair", id=desired.make_pair_id(get_id(target), name), name=name, value=value))
+
+
+def _merge_sets(section: Element, declared: Sequence[Element], retained: Collection[Element]) -> None:
+    """Leave only the declared and the retained sets in a section. Each keeps its place."""
+    pending = list(declared)
+    entries = []
+    for entry in section:
+        match = next((other for other in pending if get_id(other) == get_id(entry)), None)
+        if match is not None:
+            pending.remove(match)
+            entries.append(reuse_ids(entry, match))
+        elif entry in retained:
+            entries.append(entry)
+    section[:] = entries + pending
 
 
 def _is_automatic(pair: Element) -> bool:

@@ -16,7 +16,16 @@ from xml.etree.ElementTree import Element
 
 from .compose import DesiredCib
 from .describe import describe_element
-from .elements import ensure_section, find_resources, get_id, has_section, is_move_constraint, list_bundled_ids, make_id
+from .elements import (
+    ensure_section,
+    find_dependencies,
+    find_resources,
+    get_id,
+    has_section,
+    is_move_constraint,
+    list_bundled_ids,
+    make_id,
+)
 from .reuse_ids import reuse_ids
 
 #: entries that are lists of references -> the tag of a reference
@@ -34,7 +43,7 @@ class Keep(enum.Enum):
     """Which undeclared objects stay, beside the constraints of a move."""
 
     NOTHING = enum.auto()
-    #: bans that were made by hand, and bundles with their constraints
+    #: bans that were made by hand, and such bundles with their constraints
     PROTECTED = enum.auto()
     ALL = enum.auto()
 
@@ -134,12 +143,3 @@ def _is_counterpart(live: Element, desired: Element) -> bool:
     if len(live) or len(desired):
         return describe_element(live) == describe_element(desired)
     return all(live.get(name, "") == desired.get(name, "") for name in _KEY_ATTRIBUTES[live.tag])
-
-
-def find_dependencies(entry: Element) -> set[str]:
-    """Return the resources and tags that a constraint or a fence level refers to."""
-    names = [entry.get(name, "") for name in ("rsc", "with-rsc", "first", "then")]
-    names += map(get_id, entry.iter("resource_ref"))
-    if entry.tag == "fencing-level":
-        names += entry.get("devices", "").split(",")
-    return set(filter(None, names))

@@ -12,7 +12,6 @@ from xml.etree.ElementTree import Element
 from .....pipeline.errors import ValidationError
 from .agents import Agent, check_parameters, split_agent_name
 from .checks import (
-    convert_options,
     convert_pairs,
     convert_parameters,
     enumerate_paths,
@@ -23,14 +22,15 @@ from .checks import (
 )
 from .elements import CLOUD_ID_PREFIX, append_children, get_id, make_element, make_id, make_set
 from .existing import find_remote_nodes
-from .schema import ACTIONS, CLONE_META, META, parse_duration_ms
+from .schema import ACTIONS, RESOURCE_TAGS, parse_duration_ms
 from .shortcuts import Expansion, expand_resource, expand_web_server
+from .template import CibTemplate
 from .types import Clone, Configuration, FenceDevice, Group, Named, Operation, Pairs, Primitive, Resource
 
 #: the actions of an agent's metadata that the cluster runs
 _SCHEDULED_ACTIONS = ("start", "stop", "monitor", "promote", "demote", "notify", "migrate_to", "migrate_from")
 #: parameters that Pacemaker itself passes to a fence agent
-_FENCER_PARAMETERS = ("action", "port", "plug", "nodename")
+FENCER_PARAMETERS = ("action", "port", "plug", "nodename")
 
 
 @dataclass(frozen=True)
@@ -59,7 +59,7 @@ class ResourceIndex:
         """Add a resource. Raises ValidationError if its name is in use."""
         name = get_id(resource)
         if name in self.by_name:
-            raise ValidationError(f"{path}: another resource has the same name. Rename one of them")
+            raise ValidationError(f"{path}: another resource has the same name, {name}. Rename one of them")
         self.by_name[name] = resource
         self.top_level.append(name)
 
@@ -72,9 +72,15 @@ class ResourceIndex:
         return self.by_name[name]
 
 
-def build_resources(configuration: Configuration, inputs: AgentInputs, nodes: Collection[str]) -> ResourceIndex:
-    """Return all declared resources. Raises ValidationError."""
+def build_resources(
+    configuration: Configuration, inputs: AgentInputs, nodes: Collection[str], template: CibTemplate
+) -> ResourceIndex:
+    """Return all declared resources, with those of the template. Raises ValidationError."""
     index = ResourceIndex()
+    for element in template.cib.findall("configuration/resources//*"):
+        if element.tag in RESOURCE_TAGS:
+            index.add(template.locate(element), element)
+    index.top_level = list(map(get_id, template.list_objects("resources")))
     for path, resource in list_resources(configuration):
         index.add(path, _build_primitive(path, resource, expand_resource(path, resource), inputs))
     index.nodes = (*nodes, *find_remote_nodes(index.by_name.values())) if nodes else ()
@@ -151,12 +157,12 @@ def _build_primitive(path: str, entry: Primitive, expansion: Expansion, inputs: 
     if agent is not None:
         implied = list(inputs.kept_secrets.get(name, ()))
         if agent.is_fence_agent:
-            implied += _FENCER_PARAMETERS
+            implied += FENCER_PARAMETERS
         check_parameters(f"{path}.parameters", agent, parameters, implied)
     return append_children(
         primitive,
         make_set("instance_attributes", name, parameters),
-        make_set("meta_attributes", name, convert_options(f"{path}.meta", entry.get("meta"), META)),
+        make_set("meta_attributes", name, convert_pairs(f"{path}.meta", entry.get("meta"))),
         make_set("utilization", name, convert_pairs(f"{path}.utilization", entry.get("utilization"))),
         _build_operations(path, name, _choose_operations(path, entry, agent, expansion.operations)),
     )
@@ -261,7 +267,7 @@ def _build_group(path: str, entry: Group, index: ResourceIndex) -> Element:
     if not entry.get("members"):
         raise ValidationError(f"{path}.members: is empty. A group needs at least one member")
     group = make_named_element("group", path, entry)
-    meta = convert_options(f"{path}.meta", entry.get("meta"), META)
+    meta = convert_pairs(f"{path}.meta", entry.get("meta"))
     append_children(group, make_set("meta_attributes", entry["name"], meta))
     for name in entry["members"]:
         member = index.take_member(f"{path}.members", name)
@@ -275,7 +281,7 @@ def _build_group(path: str, entry: Group, index: ResourceIndex) -> Element:
 
 def _build_clone(path: str, entry: Clone, index: ResourceIndex) -> Element:
     clone = make_named_element("clone", path, entry)
-    meta = convert_options(f"{path}.meta", entry.get("meta"), CLONE_META)
+    meta = convert_pairs(f"{path}.meta", entry.get("meta"))
     if entry.get("promotable"):
         meta = {"promotable": "true", **meta}
     member = index.take_member(f"{path}.resource", entry["resource"])

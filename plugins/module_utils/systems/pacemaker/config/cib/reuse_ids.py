@@ -126,8 +126,13 @@ def _match_children(live: Element, desired: Element) -> list[tuple[Optional[Elem
     """Pair each desired child with its live counterpart, or with None."""
     unmatched = list(live)
     pairs: list[tuple[Optional[Element], Element]] = []
+    ids = {child.get("id") for child in desired}
     for child in desired:
-        match = next((other for other in unmatched if _make_match_key(other) == _make_match_key(child)), None)
+        # The id of a sibling is not free.
+        taken = ids - {child.get("id")}
+        candidates = [other for other in unmatched if other.get("id") not in taken - {None}]
+        candidates.sort(key=lambda other: other.get("id") != child.get("id"))
+        match = next((other for other in candidates if _make_match_key(other) == _make_match_key(child)), None)
         if match is not None:
             unmatched.remove(match)
         pairs.append((match, child))

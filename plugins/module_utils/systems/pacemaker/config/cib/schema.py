@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Names and value formats that Pacemaker knows. Pacemaker ignores most misspelt names silently, so we refuse them.
+"""Names and value formats that Pacemaker knows. See ``near_misses`` for other names.
 
 Source: "Pacemaker Explained" for 2.1 and 3.0.
 """
@@ -25,6 +25,8 @@ PROPERTIES = frozenset(
 READ_ONLY_PROPERTIES = frozenset(
     "cluster-infrastructure cluster-name dc-version have-watchdog last-lrm-refresh".split()
 )
+#: The role sets the first. Newer versions of Pacemaker also read the second.
+FENCING_SWITCHES = frozenset(("stonith-enabled", "fencing-enabled"))
 #: properties and meta attributes that operators switch by hand
 SWITCHED_PROPERTIES = frozenset(("maintenance-mode", "stop-all-resources"))
 SWITCHED_META = frozenset(("is-managed", "maintenance", "target-role"))
