@@ -86,6 +86,7 @@ breaking_changes:
   - >-
     mod_jk - a request whose Tomcat dies is no longer repeated, so that it cannot end the next one. It gets 502. To repeat a GET as before, set
     ``recovery_options`` to 19 in ``mod_jk_worker_options``.
+  - pacemaker - on EL, resources get the documented stickiness of 100 instead of 1. To keep 1, set it in ``pacemaker_resource_defaults``.
   - >-
     mod_jk - each request has a new connection to Tomcat, so that the loss of a Tomcat does not cost more after many users. ``mod_jk_sysctl`` has
     three new kernel settings for the balancers. To keep the pool, add ``-DisableReuse`` to ``mod_jk_options``. Your own
@@ -133,3 +134,7 @@ breaking_changes:
   - heartbeat, keepalived, pacemaker - a run is refused while another user can change a script that root runs. Give it another user, or copy it.
   - heartbeat - the Python package in ``heartbeat.pyz`` is now ``module_utils.daemon``. Correct your scripts if they import it.
   - keepalived - ``arp_check`` with multicast needs ``keepalived_addresses`` for a member that is down. In your own template, add the peers to its line.
+minor_changes:
+  - pacemaker - ``pacemaker_cib_template`` names a template with CIB XML, for bundles, tickets and all else that the variables cannot say.
+  - pacemaker - meta attributes, defaults and properties may have your own names. ``ha_accept`` accepts a near miss as ``misspelt-option``.
+  - pacemaker - the keys of Pacemaker Remote and ``fence_xvm`` are distributed. See ``pacemaker_remote_key`` and ``pacemaker_fence_xvm_key``.

@@ -199,3 +199,12 @@ def test_packages_are_upgraded_only_on_request_and_without_an_outage(cluster: Cl
     part = cluster.play("upgrade.yml")
     assert list(part.drills) == ["Newer packages, one node at a time"]
     cluster.run_molecule("verify")
+
+
+@pytest.mark.spoils_cluster
+def test_a_template_and_the_keys_are_set_up_once_and_removed(cluster: Cluster) -> None:
+    part = cluster.play("template.yml", accept=["service-ends"])
+    for state in read_states(cluster, "template"):
+        assert state["resources"]["report"]["active"]
+    assert part.runs.behind("Record the state: template", PLAY).changed == ()
+    assert_only_declared_resources(cluster, "template_removed")

@@ -37,7 +37,7 @@ options:
     type: dict
     required: true
   xml:
-    description: More objects, as CIB XML that begins with C(<configuration>). See C(pacemaker_cib_template) of the role.
+    description: More objects, as CIB XML in C(<configuration>). See C(pacemaker_cib_template) of the role.
     type: str
     default: ""
   secrets:

@@ -34,7 +34,7 @@ options:
     choices: [validate, write, keys, stop, reset, password]
     default: validate
   config:
-    description: For V(validate) and V(keys), the result of M(steadfast.ha.cluster_render) for this node. It contains secrets.
+    description: For V(validate) and V(keys), the result of M(steadfast.ha.cluster_render). It contains secrets.
     type: dict
   content:
     description: For V(write), the text of C(corosync.conf).

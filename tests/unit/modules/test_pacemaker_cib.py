@@ -33,8 +33,8 @@ def test_a_missing_agent_is_refused_unless_needs_agents_is_false(tmp_path: Path)
     result = run_check_mode(tmp_path, request, needs_agents=False)
     assert result["checked_agents"] == []
     # the rest is still checked
-    request["resources"][0]["meta"] = {"priorty": 1}
-    assert "did you mean 'priority'?" in run_check_mode(tmp_path, request, needs_agents=False)["msg"]
+    request["resources"][0]["meta"] = {"priority": [1]}
+    assert "must be a single value" in run_check_mode(tmp_path, request, needs_agents=False)["msg"]
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="Pacemaker wants to own the file")

@@ -236,6 +236,22 @@ def test_a_change_of_the_cib(variable: str, running_cib: Element, programs: Cli)
     assert bool(list_endings(effect)) == bool(re.search("would stop| ends", expected))
 
 
+@pytest.mark.parametrize(
+    ("xml", "expected"),
+    [
+        ('<constraints><rsc_ticket id="t" rsc="app" ticket="site"/></constraints>', "app would stop.*app ends"),
+        (
+            '<resources><primitive id="twin" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes '
+            'id="s"><nvpair id="p" name="ip" value="192.0.2.100"/></instance_attributes></primitive></resources>',
+            "refused: .*has the address 192.0.2.100",
+        ),
+    ],
+)
+def test_a_change_of_the_template(xml: str, expected: str, running_cib: Element, programs: Cli) -> None:
+    xml = f"<configuration>{xml}</configuration>"
+    assert re.search(expected, describe_effect(programs, running_cib, Simulator(2, **RUNNING), cib_xml=xml))
+
+
 def list_endings(effect: str) -> list[str]:
     return re.findall(r"; (\S+) ends", effect)
 

@@ -237,7 +237,7 @@ def test_all_secrets_are_masked() -> None:
     cluster = make_run(hacluster_password="horse", secrets={"power": {"password": "staple", "x": None}}).render()
     values = cluster.values["node1"]
     secrets = PACEMAKER.list_secrets(Host(cluster.params["node1"], cluster.states["node1"], values))
-    assert secrets == [values["authkey"], "horse", "staple"]
+    assert secrets == [values["authkey"], "horse", "staple", *(key["content"] for key in values["keys"])]
 
 
 def test_the_delay_at_boot_covers_token_and_consensus() -> None:

@@ -110,4 +110,4 @@ def list_key_warnings(keys: Sequence[SharedKey]) -> Iterator[str]:
     for key in keys:
         if key["source"] == "random":
             variable, others = KEY_KINDS[key["path"]]
-            yield f"{key['path']} is a new key. Copy it to {others}. To use a key that you have, set pacemaker_{variable}"
+            yield f"{key['path']} is a new key. Copy it to {others}. To use your own, set pacemaker_{variable}"

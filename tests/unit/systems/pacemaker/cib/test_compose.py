@@ -154,10 +154,6 @@ def make_rule_configuration(expression: dict[str, Any]) -> dict[str, Any]:
         ({"resources": [{**VIP, "parameters": {"arp_count": "many"}}]}, "arp_count: must be a whole number"),
         ({"resources": [{**VIP, "parameters": {"lvs_support": "maybe"}}]}, "lvs_support: must be true or false"),
         (
-            {"resources": [{**VIP, "meta": {"migration-treshold": 3}}]},
-            "pacemaker_resources[vip].meta: unknown option 'migration-treshold'; did you mean 'migration-threshold'?",
-        ),
-        (
             {"resources": [{**VIP, "operations": [{"action": "moniter"}]}]},
             "'moniter'; did you mean 'monitor'",
         ),
@@ -195,11 +191,8 @@ def make_rule_configuration(expression: dict[str, Any]) -> dict[str, Any]:
             {"resources": [VIP], "locations": [{"resource": "vip", "rule": {"score": 1, "expressions": [{}]}}]},
             "pacemaker_locations[0].rule.expressions[0]: needs exactly one of attribute, date, rule, but has none",
         ),
-        (
-            {"properties": {"no-qorum-policy": "stop"}},
-            "pacemaker_properties: unknown option 'no-qorum-policy'; did you mean",
-        ),
-        ({"properties": {"dc-version": "1"}}, "pacemaker_properties: unknown option 'dc-version'"),
+        ({"properties": {"fencing-enabled": False}}, "pacemaker_properties.fencing-enabled: is set by the role"),
+        ({"properties": {"dc-version": "1"}}, "pacemaker_properties.dc-version: is set by the cluster"),
         ({"properties": {"stonith-enabled": True}}, "pacemaker_properties.stonith-enabled: is set by the role"),
         (
             {"fence_devices": [{"name": "p", "agent": "fence_x", "parameters": {"password": "x"}}]},
@@ -243,10 +236,6 @@ def make_rule_configuration(expression: dict[str, Any]) -> dict[str, Any]:
         (
             {"web_servers": [{"name": "web", "address": "192.0.2.300", "unit": "x"}]},
             "pacemaker_web_servers[web].address: invalid IP address '192.0.2.300'",
-        ),
-        (
-            {"web_servers": [{"name": "web", "address": "192.0.2.1", "unit": "x", "meta": {"priorty": 1}}]},
-            "pacemaker_web_servers[web].meta: unknown option 'priorty'; did you mean 'priority'?",
         ),
         ({"without_fencing": "yes"}, "pacemaker_without_fencing: unknown value"),
         ({"resources": [VIP], "absent": ["vip"]}, "pacemaker_absent: vip is also declared"),

@@ -29,11 +29,11 @@ def test_an_export_declared_again_changes_nothing(scope: str, secrets: Any, live
 
 NOT_EXPRESSIBLE = (
     ("crm_config/cluster_property_set", '<nvpair id="u1" name="hacluster-own" value="1"/>', "property hacluster-own"),
-    ("rsc_defaults/meta_attributes", '<nvpair id="u2" name="odd" value="1"/>', "resource default odd"),
+    ("rsc_defaults/meta_attributes", '<nvpair id="u2" name="priorty" value="1"/>', "resource default priorty"),
     (
         "resources//primitive[@id='app']/meta_attributes",
-        '<nvpair id="u3" name="odd" value="1"/>',
-        "meta.odd is removed",
+        '<nvpair id="u3" name="priorty" value="1"/>',
+        "meta.priorty is removed",
     ),
     (
         "resources//primitive[@id='app']/operations/op[@name='monitor']",

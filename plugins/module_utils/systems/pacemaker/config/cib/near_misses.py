@@ -42,7 +42,7 @@ def describe_near_miss(name: str, known: Collection[str]) -> str:
     # such as stickiness for resource-stickiness
     longer = [other for other in sorted(known) if len(word) > 6 and other.endswith(f"-{word}")]
     nearest = find_nearest(word, known, _SIMILARITY) or next(iter(longer), "")
-    return nearest and f"the nearest one is {nearest!r}"
+    return nearest and f"Pacemaker's is {nearest!r}"
 
 
 def find_near_misses(configuration: Configuration, template: CibTemplate) -> Iterator[Finding]:
