@@ -2,11 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# pcs also copies the timeouts of a reload from the agent. The role does not, so they are declared.
 variables:
   resources:
-    - {name: a, agent: &dummy "ocf:pacemaker:Dummy"}
-    - {name: b, agent: *dummy}
-    - {name: c, agent: *dummy}
+    - {name: a, agent: &dummy "ocf:pacemaker:Dummy", operations: &reload [{action: reload, timeout: 20s}, {action: reload-agent, timeout: 20s}]}
+    - {name: b, agent: *dummy, operations: *reload}
+    - {name: c, agent: *dummy, operations: *reload}
   locations:
     - {resource: a, node: node1, score: "-20", discovery: never}
     - {pattern: "[ab]", node: node2}

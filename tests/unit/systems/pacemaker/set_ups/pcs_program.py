@@ -14,6 +14,8 @@ tools = Path(str(shutil.which("cibadmin"))).parent
 for name, value in list(vars(settings).items()):
     if isinstance(value, str) and value.startswith("/usr/sbin"):
         setattr(settings, name, value.replace("/usr/sbin", str(tools)))
+    elif isinstance(value, str) and value.startswith("/usr/lib/pacemaker"):
+        setattr(settings, name, f"{usr.parent}{value}")
 settings.pcs_data_dir = str(usr / "share/pcs/data")
 settings.pacemaker_api_result_schema = str(tools.parent / "share/pacemaker/api/api-result.rng")
 settings.crm_resource_binary = os.environ["SHOW_METADATA"]

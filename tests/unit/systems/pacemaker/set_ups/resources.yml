@@ -2,6 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# pcs also copies the timeouts of a reload from the agent. The role does not, so they are declared.
 variables:
   properties: {maintenance-mode: true, stop-all-resources: true}
   fence_devices:
@@ -17,10 +18,14 @@ variables:
       agent: &dummy ocf:pacemaker:Dummy
       parameters: {fake: two words}
       meta: {target-role: Stopped, owner: the team}
-      operations: [{action: monitor, interval: "20", timeout: "9"}, {action: monitor, interval: "40", timeout: 1min}]
-    - {name: two, agent: *dummy}
-    - {name: three, agent: *dummy}
-    - {name: state, agent: "ocf:pacemaker:Stateful"}
+      operations:
+        - {action: monitor, interval: "20", timeout: "9"}
+        - {action: monitor, interval: "40", timeout: 1min}
+        - {action: reload, timeout: 20s}
+        - {action: reload-agent, timeout: 20s}
+    - {name: two, agent: *dummy, operations: &reload [{action: reload, timeout: 20s}, {action: reload-agent, timeout: 20s}]}
+    - {name: three, agent: *dummy, operations: *reload}
+    - {name: state, agent: "ocf:pacemaker:Stateful", operations: [{action: reload-agent, timeout: 10s}]}
   groups:
     - {name: pair, members: [one, two], meta: {owner: the team}}
   clones:

@@ -28,7 +28,7 @@ from pacemaker_variables import convert_configuration
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("pacemaker_programs")]
 
 HERE = Path(__file__).parent
-PACKAGES = ["pcs", "pacemaker-resource-agents", "fence-agents"]
+PACKAGES = ["pcs", "pacemaker", "pacemaker-resource-agents", "fence-agents"]
 PACKAGES += [f"python3-{name}" for name in ("lxml", "dacite", "dateutil", "six", "pycurl", "pyparsing", "cryptography")]
 AGENTS = ("ocf:pacemaker:Dummy", "ocf:pacemaker:Stateful", "stonith:fence_kdump")
 #: takes the place of crm_resource, which finds only agents that are installed
@@ -64,8 +64,8 @@ def list_lines(element: Element) -> list[str]:
         pair for pair in element.items() if pair not in DEFAULTS and (pair[0] != "id" or element.tag in NAMED)
     )
     children = list(map(list_lines, element))
-    if element.tag not in ORDERED:
-        children.sort()
+    # The sort is stable, so the members of a group keep their order.
+    children.sort(key=(lambda lines: lines[0].split()[:1] if lines else []) if element.tag in ORDERED else None)
     return [f"{element.tag} {pairs}", *(f"  {line}" for child in children for line in child)]
 
 

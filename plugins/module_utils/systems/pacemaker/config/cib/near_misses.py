@@ -54,20 +54,19 @@ def find_near_misses(configuration: Configuration, template: CibTemplate) -> Ite
 
 
 def _list_variable_names(configuration: Configuration) -> Iterator[tuple[str, str, Collection[str]]]:
-    get = configuration.get
     places: list[tuple[str, Optional[Pairs], Collection[str]]] = [
-        ("pacemaker_properties", get("properties"), PROPERTIES),
-        ("pacemaker_default_properties", get("default_properties"), PROPERTIES),
-        ("pacemaker_resource_defaults", get("resource_defaults"), META),
-        ("pacemaker_default_resource_defaults", get("default_resource_defaults"), META),
-        ("pacemaker_operation_defaults", get("operation_defaults"), OPERATION_DEFAULTS),
+        ("pacemaker_properties", configuration.get("properties"), PROPERTIES),
+        ("pacemaker_default_properties", configuration.get("default_properties"), PROPERTIES),
+        ("pacemaker_resource_defaults", configuration.get("resource_defaults"), META),
+        ("pacemaker_default_resource_defaults", configuration.get("default_resource_defaults"), META),
+        ("pacemaker_operation_defaults", configuration.get("operation_defaults"), OPERATION_DEFAULTS),
     ]
     lists: dict[str, Optional[Collection[Union[Primitive, WebServer, Group, Clone]]]] = {
-        "pacemaker_resources": get("resources"),
-        "pacemaker_fence_devices": get("fence_devices"),
-        "pacemaker_web_servers": get("web_servers"),
-        "pacemaker_groups": get("groups"),
-        "pacemaker_clones": get("clones"),
+        "pacemaker_resources": configuration.get("resources"),
+        "pacemaker_fence_devices": configuration.get("fence_devices"),
+        "pacemaker_web_servers": configuration.get("web_servers"),
+        "pacemaker_groups": configuration.get("groups"),
+        "pacemaker_clones": configuration.get("clones"),
     }
     for variable, entries in lists.items():
         known_meta = CLONE_META if variable == "pacemaker_clones" else META

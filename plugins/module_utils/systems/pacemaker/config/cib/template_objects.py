@@ -72,16 +72,21 @@ def add_single_pairs(configuration: Configuration, template: CibTemplate) -> Con
             by_node[name] = add_pairs(variable, by_node.get(name) or {}, node.findall(tag))
         return by_node
 
-    get = configuration.get
     return {
         **configuration,
-        "properties": add_section("pacemaker_properties", get("properties") or {}, "crm_config"),
-        "resource_defaults": add_section("pacemaker_resource_defaults", get("resource_defaults") or {}, "rsc_defaults"),
-        "operation_defaults": add_section(
-            "pacemaker_operation_defaults", get("operation_defaults") or {}, "op_defaults"
+        "properties": add_section("pacemaker_properties", configuration.get("properties") or {}, "crm_config"),
+        "resource_defaults": add_section(
+            "pacemaker_resource_defaults", configuration.get("resource_defaults") or {}, "rsc_defaults"
         ),
-        "node_attributes": add_nodes("pacemaker_node_attributes", get("node_attributes") or {}, "instance_attributes"),
-        "node_utilization": add_nodes("pacemaker_node_utilization", get("node_utilization") or {}, "utilization"),
+        "operation_defaults": add_section(
+            "pacemaker_operation_defaults", configuration.get("operation_defaults") or {}, "op_defaults"
+        ),
+        "node_attributes": add_nodes(
+            "pacemaker_node_attributes", configuration.get("node_attributes") or {}, "instance_attributes"
+        ),
+        "node_utilization": add_nodes(
+            "pacemaker_node_utilization", configuration.get("node_utilization") or {}, "utilization"
+        ),
     }
 
 
