@@ -28,7 +28,7 @@ def add_stickiness(cib: Element, value: str = "1") -> Element:
 
 @pytest.mark.parametrize("scope", SCOPES)
 @pytest.mark.parametrize(
-    ("live_value", "variables", "expected"),
+    "case",
     [
         ("1", {}, "100"),
         ("1", {"resource_defaults": {"resource-stickiness": 7}}, "7"),
@@ -37,9 +37,8 @@ def add_stickiness(cib: Element, value: str = "1") -> Element:
         ("50", {}, "50"),
     ],
 )
-def test_stickiness_on_el(
-    builder: Any, new_cib: Element, scope: str, live_value: str, variables: dict[str, Any], expected: str
-) -> None:
+def test_stickiness_on_el(builder: Any, new_cib: Element, scope: str, case: tuple[str, dict[str, Any], str]) -> None:
+    live_value, variables, expected = case
     first = builder.merge({**ROLE, **variables}, add_stickiness(new_cib, live_value), scope, {})
     assert Setup(first.cib, {}).read_defaults("rsc_defaults") == {"resource-stickiness": expected}
     assert not first.undeclared

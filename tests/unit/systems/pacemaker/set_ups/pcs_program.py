@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs the pcs that is unpacked in the directory ``$UNPACKED``, with Debian's Python and the programs on the path."""
 
+from __future__ import annotations
+
 import os
 import shutil
 import sys

@@ -92,14 +92,14 @@ def add_single_pairs(configuration: Configuration, template: CibTemplate) -> Con
 
 def add_names(existing: ExistingObjects, template: CibTemplate) -> ExistingObjects:
     """Return what the variables may refer to: also the tags, ACL roles and properties of the template."""
-    own = find_existing_objects(template.cib)
+    declared = find_existing_objects(template.cib)
     return replace(
         existing,
-        watchdog=existing.watchdog or own.watchdog,
-        tags=(*existing.tags, *own.tags),
-        acl_roles=(*existing.acl_roles, *own.acl_roles),
-        properties={**existing.properties, **own.properties},
-        has_remote_nodes=existing.has_remote_nodes or own.has_remote_nodes or bool(own.bundled),
+        watchdog=existing.watchdog or declared.watchdog,
+        tags=(*existing.tags, *declared.tags),
+        acl_roles=(*existing.acl_roles, *declared.acl_roles),
+        properties={**existing.properties, **declared.properties},
+        has_remote_nodes=existing.has_remote_nodes or declared.has_remote_nodes or bool(declared.bundled),
     )
 
 
