@@ -71,4 +71,5 @@
         path: "{{ item }}"
       loop: [/etc/pacemaker/authkey, /etc/cluster/fence_xvm.key]
       register: template_key
-      failed_when: template_key.stat.exists
+      # Debian's package has made a key of its own, which may come back.
+      failed_when: template_key.stat.size | default(4096) != 4096

@@ -81,6 +81,17 @@ def test_another_key_is_replaced_only_with_consent(variable: str) -> None:
     cluster.plan()
 
 
+def test_the_keys_of_the_package_are_replaced_until_a_resource_uses_them() -> None:
+    cluster = Simulator(2)
+    for machine in cluster.machines:
+        machine.files[REMOTE_KEY_PATH] = os.urandom(4096)
+    assert not list_keys(cluster)
+    cluster.variables["remote_key"] = ENCODED
+    cluster.plan()
+    with pytest.raises(ValidationError, match="key-replaced"):
+        cluster.plan({"cib/uses_remote_key": True})
+
+
 @pytest.mark.parametrize("value", ["c2hvcnQ=", "not base64, but long enough for a key"])
 def test_an_invalid_key_is_refused(value: str) -> None:
     with pytest.raises(ValidationError, match="pacemaker_remote_key: must be 16 to 4096 bytes"):

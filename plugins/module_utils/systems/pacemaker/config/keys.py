@@ -13,7 +13,7 @@ from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
 from ..types import PacemakerCluster, SharedKey, VariableParams
 from .cib.elements import find_resources, read_pairs
-from .cib.existing import find_remote_nodes
+from .cib.existing import uses_remote_key
 from .cib.link_monitors import declares_remote_node
 from .cib.template import CibTemplate
 from .cib.types import Configuration
@@ -25,6 +25,8 @@ KEY_REPLACED = Gate(
     "A node has another key for Pacemaker Remote or fence_xvm",
     "The node cannot reach the machines that still have the former key",
 )
+#: Debian's package gives each node a random key of this size for Pacemaker Remote.
+_PACKAGE_KEY_BYTES = 4096
 
 
 class _Kind(NamedTuple):
@@ -79,15 +81,20 @@ def select_needed_keys(
 ) -> list[SharedKey]:
     """Return the keys that are declared, that all old members have, or that a declared resource needs."""
     resources = find_resources(template.cib)
-    has_remote_node = declares_remote_node(configuration) or bool(find_remote_nodes(resources))
-    has_bundled_agent = template.cib.find("configuration/resources/bundle/primitive") is not None
     devices = [(entry["agent"] or "", set(entry.get("parameters") or ())) for entry in configuration["fence_devices"]]
     devices += [(entry.get("type", ""), set(read_pairs(entry, "instance_attributes"))) for entry in resources]
     is_needed = {
-        REMOTE_KEY_PATH: has_remote_node or has_bundled_agent,
+        REMOTE_KEY_PATH: declares_remote_node(configuration) or uses_remote_key(template.cib),
         FENCE_XVM_KEY_PATH: any(agent.endswith("fence_xvm") and "key_file" not in names for agent, names in devices),
     }
     return [key for key in keys if key["source"] in ("variable", "cluster") or is_needed[key["path"]]]
+
+
+def _find_chosen_key(cluster: PacemakerCluster, host: str, path: str) -> str:
+    """Return the key of a host, unless it seems to come from the package, and no resource uses it."""
+    key = cluster.params[host]["current_keys"][path]
+    is_like_package = path == REMOTE_KEY_PATH and len(_decode(key)) == _PACKAGE_KEY_BYTES
+    return "" if is_like_package and not cluster.states[host]["cib"]["uses_remote_key"] else key
 
 
 def refuse_replaced_keys(cluster: PacemakerCluster) -> Iterator[Finding]:
@@ -95,7 +102,7 @@ def refuse_replaced_keys(cluster: PacemakerCluster) -> Iterator[Finding]:
     for host, config in cluster.configs.items():
         for key in config["keys"]:
             variable = f"pacemaker_{KEY_KINDS[key['path']].variable}"
-            if cluster.params[host]["current_keys"][key["path"]] not in ("", key["content"]):
+            if _find_chosen_key(cluster, host, key["path"]) not in ("", key["content"]):
                 source = variable if key["source"] == "variable" else "that of the other members"
                 yield KEY_REPLACED.refuse(
                     host,
@@ -106,8 +113,8 @@ def refuse_replaced_keys(cluster: PacemakerCluster) -> Iterator[Finding]:
 
 
 def list_key_warnings(keys: Sequence[SharedKey]) -> Iterator[str]:
-    """Yield a warning for each key that no other machine can have yet."""
+    """Yield a warning for each key that the role has chosen."""
     for key in keys:
-        if key["source"] == "random":
+        if key["source"] in ("host", "random"):
             variable, others = KEY_KINDS[key["path"]]
-            yield f"{key['path']} is a new key. Copy it to {others}. To use your own, set pacemaker_{variable}"
+            yield f"{key['path']} is new on some members. Copy it to {others}. To use your own, set pacemaker_{variable}"

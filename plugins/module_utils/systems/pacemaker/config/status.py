@@ -135,6 +135,8 @@ class CibSummary(TypedDict):
     promotion_scores: Scores
     #: whether a resource has the agent pgsqlms
     has_paf: bool
+    #: whether it has a remote node, a guest node, or a bundle with a primitive
+    uses_remote_key: bool
     #: see ``databases.list_unguarded``
     unguarded_databases: list[str]
     #: [resource, node, count] for each fail count

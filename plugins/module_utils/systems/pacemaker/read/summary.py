@@ -11,7 +11,13 @@ from xml.etree.ElementTree import Element
 
 from ..config.cib.describe import format_configuration
 from ..config.cib.elements import get_id, is_move_constraint, make_empty_cib, read_pairs
-from ..config.cib.existing import is_in_run_maintenance, list_fencing_ids, read_member_names, read_properties
+from ..config.cib.existing import (
+    is_in_run_maintenance,
+    list_fencing_ids,
+    read_member_names,
+    read_properties,
+    uses_remote_key,
+)
 from ..config.cib.fencing import WATCHDOG_TIMEOUTS, list_first_devices, read_delay_ms
 from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
 from ..config.cib.schema import parse_boolean, parse_duration_ms
@@ -49,6 +55,7 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
         ],
         promotion_scores=read_promotion_scores(cib),
         has_paf=bool(cib.findall(f"configuration/resources//primitive[@type='{PAF}']")),
+        uses_remote_key=uses_remote_key(cib),
         unguarded_databases=list_unguarded(cib),
         fail_counts=_list_fail_counts(cib),
         in_run_maintenance=is_in_run_maintenance(cib),

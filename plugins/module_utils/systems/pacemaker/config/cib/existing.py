@@ -108,6 +108,12 @@ def find_remote_nodes(resources: Iterable[Element]) -> list[str]:
     return names
 
 
+def uses_remote_key(cib: Element) -> bool:
+    """Return whether a CIB has a remote node, a guest node, or a bundle that runs Pacemaker Remote."""
+    has_bundled_agent = cib.find("configuration/resources/bundle/primitive") is not None
+    return has_bundled_agent or bool(find_remote_nodes(find_resources(cib)))
+
+
 def read_member_names(cib: Element) -> dict[str, str]:
     """Return node id -> name for the nodes of a CIB, without remote nodes."""
     nodes = [node for node in cib.findall("configuration/nodes/node") if node.get("type") != "remote"]
