@@ -117,4 +117,4 @@ def list_key_warnings(keys: Sequence[SharedKey]) -> Iterator[str]:
     for key in keys:
         if key["source"] in ("host", "random"):
             variable, others = KEY_KINDS[key["path"]]
-            yield f"{key['path']} is new on some members. Copy it to {others}. To use your own, set pacemaker_{variable}"
+            yield f"{key['path']} is new on some members. Copy it to {others}. Or set pacemaker_{variable}"

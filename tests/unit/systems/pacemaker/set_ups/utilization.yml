@@ -8,7 +8,10 @@ variables:
   node_utilization: {node1: {cpu: 4, memory: 512}}
   node_attributes: {node2: {rack: b}}
   resources:
-    - {name: big, agent: "ocf:pacemaker:Dummy", utilization: {cpu: 3, memory: 256}, operations: &reload [{action: reload, timeout: 20s}, {action: reload-agent, timeout: 20s}]}
+    - name: big
+      agent: ocf:pacemaker:Dummy
+      utilization: {cpu: 3, memory: 256}
+      operations: &reload [{action: reload, timeout: 20s}, {action: reload-agent, timeout: 20s}]
     - {name: small, agent: "ocf:pacemaker:Dummy", operations: *reload}
 pcs:
   - property set stonith-enabled=false placement-strategy=utilization --force
