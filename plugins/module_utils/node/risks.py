@@ -46,9 +46,10 @@ def _check_members(cluster: NodeCluster, members: list[str]) -> list[Finding]:
 def _check_hosts_file(cluster: NodeCluster) -> Iterator[Finding]:
     """Once the block is written, the rules of a system name this."""
     for host, config in cluster.configs.items():
+        if not cluster.states[host]["is_hosts_file_rewritten"]:
+            continue
         rows = cluster.values[host]["wanted"].get("hosts", {}).get("rows")
-        is_new = "hosts" in config["changes"] or not cluster.params[host]["clusters"]
-        if rows and is_new and cluster.states[host]["is_hosts_file_rewritten"]:
+        if rows and ("hosts" in config["changes"] or not cluster.params[host]["clusters"]):
             names = sorted({row.split()[1] for row in rows})
             yield other_owners.HOSTS_FILE_REWRITTEN.complete(other_owners.describe_lost_names(host, names))
 

@@ -52,7 +52,8 @@ def test_a_port_that_the_run_opens_is_not_closed_and_is_judged_anew() -> None:
     [
         ("network", {"addresses": {}, "closed_ports": {}}),
         ("hostname", {"addresses": {}}),
-        ("hosts", {"addresses": {}}),
+        ("hosts", {"addresses": {}, "lost_names": []}),
+        ("needrestart", {"needrestart_units": []}),
         ("updates", {"update_time": ""}),
         ("time", {"clock": [math.inf, -math.inf]}),
         ("sysctl", {}),

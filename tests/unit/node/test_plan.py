@@ -67,8 +67,11 @@ def test_an_undo_leaves_every_file_as_it_was(platform: str, manager: str, time_d
 
 def test_verify_checks_every_prerequisite(state: dict[str, Any]) -> None:
     state["files"].update(KEYS)
+    state["has_needrestart"] = True
     bare = copy.deepcopy(state)
-    assert set(simulate_run(state, **ALL, **HOSTS_AND_TRUST)) == set(table.PREREQUISITES) - {"firewall", "needs"}
+    changes = simulate_run(state, **ALL, **HOSTS_AND_TRUST, needs={"keepalived": {"units": ["keepalived"]}})
+    assert set(changes) == set(table.PREREQUISITES) - {"firewall"}
+    del state["record"]["needs"]
     for prerequisite, entry in state["record"].items():
         assert health.find_node_problems({**bare, "record": {prerequisite: entry}}), prerequisite
 
@@ -335,7 +338,7 @@ def test_a_running_system_keeps_its_openings(state: dict[str, Any]) -> None:
 
 
 def test_verify_finds_every_prerequisite_that_was_never_done(state: dict[str, Any]) -> None:
-    assert set(scope.VARIABLES) == set(table.PREREQUISITES) - {"needs"}
+    assert set(scope.VARIABLES) == set(table.PREREQUISITES) - {"needs", "needrestart"}
     state["files"].update(KEYS)
     given = {f"node_{name}": value for name, value in {**ALL, **HOSTS_AND_TRUST, "manage_firewall": "False"}.items()}
     bare = copy.deepcopy(state)

@@ -120,7 +120,7 @@ def test_chores_and_systems_leave_each_other_alone(case: tuple[Site, list[str]])
 
 def test_each_prerequisite_is_either_a_chore_or_a_setting() -> None:
     assert sorted([*scope.CHORES, *scope.SETTINGS]) == sorted(PREREQUISITES)
-    assert scope.VARIABLES.keys() == PREREQUISITES.keys() - {"needs"}
+    assert scope.VARIABLES.keys() == PREREQUISITES.keys() - {"needs", "needrestart"}
     assert {name for names in scope.VARIABLES.values() for name in names} <= DEFAULTS.keys()
     assert (scope.does_chores(scope.CHORES), scope.does_chores(scope.SETTINGS)) == (True, False)
 

@@ -226,7 +226,7 @@ RULES: Sequence[Rule[Any, Any]] = (
         title="A process is older than its files",
         consequence="The next restart is the first test of these files",
         remedy="Check the change. Then reload or restart the members, one at a time. "
-        "After an update, the playbook steadfast.ha.maintain does that with -e maintain_reboot=yes",
+        "After an update, use the playbook steadfast.ha.maintain",
         source="proc(5)",
     ),
 )

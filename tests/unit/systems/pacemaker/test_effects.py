@@ -123,6 +123,8 @@ WITHOUT_CASE = {
     "group": "the default of members and cluster_name",
     "cluster_network_enabled": "the default of addresses",
     "config_template": "test_plan.py: the action follows the rendered text",
+    "cib_template": "a test below",
+    **dict.fromkeys(("remote_key", "fence_xvm_key"), "test_keys.py"),
     "replace_config": "test_plan.py: a precondition",
     "adopted": "test_checkup.py: a precondition, and the footprint",
     "services": "test_plan.py: a precondition",
@@ -202,7 +204,9 @@ def describe_effect(cli: Cli, live: Element, cluster: Simulator, **variables: An
     config = plan_input.configs["db1"]
     validation: Any = {**NOTHING_PENDING, "errors": [], "warnings": [], "diffs": []}
     params = config["params"]
-    patcher = CibPatcher(cli, config["configuration"], params["secrets"], Scope(params["scope"]), ["db1", "db2"])
+    patcher = CibPatcher(
+        cli, config["configuration"], params["secrets"], Scope(params["scope"]), ["db1", "db2"], xml=config["cib_xml"]
+    )
     try:
         validate.compare_cib(patcher, live, config, validation)
     except ValidationError as error:
@@ -230,6 +234,22 @@ def test_a_change_of_the_cib(variable: str, running_cib: Element, programs: Cli)
     effect = describe_effect(programs, running_cib, Simulator(2, **RUNNING), **{variable: value})
     assert re.search(expected, effect)
     assert bool(list_endings(effect)) == bool(re.search("would stop| ends", expected))
+
+
+@pytest.mark.parametrize(
+    ("xml", "expected"),
+    [
+        ('<constraints><rsc_ticket id="t" rsc="app" ticket="site"/></constraints>', "app would stop.*app ends"),
+        (
+            '<resources><primitive id="twin" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes '
+            'id="s"><nvpair id="p" name="ip" value="192.0.2.100"/></instance_attributes></primitive></resources>',
+            "refused: .*has the address 192.0.2.100",
+        ),
+    ],
+)
+def test_a_change_of_the_template(xml: str, expected: str, running_cib: Element, programs: Cli) -> None:
+    xml = f"<configuration>{xml}</configuration>"
+    assert re.search(expected, describe_effect(programs, running_cib, Simulator(2, **RUNNING), cib_xml=xml))
 
 
 def list_endings(effect: str) -> list[str]:

@@ -33,7 +33,7 @@ class ExistingObjects:
     #: the nodes that need a fence device
     members: Collection[str] = ()
     resources: Collection[str] = ()
-    #: the resources that are bundles, or in one
+    #: the resources that are bundles which were made by hand, or in one
     bundled: Collection[str] = ()
     fence_devices: fencing.DeviceTargets = field(default_factory=dict)
     #: whether nodes self-fence with a watchdog
@@ -106,6 +106,12 @@ def find_remote_nodes(resources: Iterable[Element]) -> list[str]:
         if guest:
             names.append(guest)
     return names
+
+
+def uses_remote_key(cib: Element) -> bool:
+    """Return whether a CIB has a remote node, a guest node, or a bundle that runs Pacemaker Remote."""
+    has_bundled_agent = cib.find("configuration/resources/bundle/primitive") is not None
+    return has_bundled_agent or bool(find_remote_nodes(find_resources(cib)))
 
 
 def read_member_names(cib: Element) -> dict[str, str]:
