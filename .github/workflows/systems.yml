@@ -70,3 +70,23 @@ jobs:
           path: |
             build/log/
             build/molecule/
+
+  # The images above have no firewall, network manager, sudo or needrestart. The stand-ins have them.
+  stand-in:
+    name: ${{ matrix.system }} on the stand-in for ${{ matrix.distribution }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        distribution: [el9, ubuntu]
+        system: [heartbeat, keepalived, pacemaker, redis_cluster, tomcat]
+    env:
+      STAGE: ${{ matrix.distribution }}-${{ matrix.system }}
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+
+      - name: Run the stage
+        run: make stages STAGES="$STAGE" PACKAGES=--lab

@@ -29,6 +29,18 @@ printf '%s\\n' 'Name: keepalived' 'Version: 1' 'Release: 1' 'Summary: old' 'Lice
     %files %postun 'systemctl try-restart keepalived' >spec
 rpmbuild -bb --quiet --define "_topdir $PWD" spec && rpm --erase --justdb --noscripts keepalived && rpm -i RPMS/*/*.rpm
 """
+DEFAULTS = {
+    EL: (
+        "! command -v apt-get && python3 --version | grep -F 3.9.",
+        "firewall-cmd --state && nmcli device | grep 'eth0.* connected'",
+        "! sudo printenv PATH | grep /usr/local",
+        "dnf repolist --disabled | grep highavailability",
+    ),
+    UBUNTU: (
+        "systemctl is-active apt-daily-upgrade.timer && networkctl list eth0 | grep configured",
+        "! apt-get install --simulate resource-agents",
+    ),
+}
 #: Commands that the docs and the remedies print, and that change nothing here.
 COMMANDS = {
     "": "ip address; ss -ltnp; getent ahosts localhost; nft list ruleset; systemctl daemon-reload; "
@@ -89,6 +101,11 @@ def read_starts(example: Example, units: str = UNITS) -> dict[str, str]:
 
 def verify(example: Example) -> str:
     return example.check_playbook(f"steadfast.ha.{example.system}_verify")
+
+
+def test_the_machines_have_the_defaults_of_their_distribution(example: Example) -> None:
+    for script in DEFAULTS[example.release]:
+        run(example, example.nodes[0], script)
 
 
 def test_it_is_built_and_verified_and_a_second_run_changes_nothing(example: Example) -> None:

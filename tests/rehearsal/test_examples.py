@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import json
+import os
 import shutil
 import subprocess
 import zipfile
@@ -39,7 +40,7 @@ def add_stand_ins(site: Site) -> str:
             for name, text in SHOP.items():
                 archive.writestr(name, text)
     if "elasticsearch.tar.gz" not in settings:
-        return "--release=bookworm"
+        return f"--release={os.environ.get('STEADFAST_RELEASE') or 'bookworm'}"
     source = json.loads(subprocess.check_output([HERE / "lab", "archive", "elasticsearch"]))
     shutil.copyfile(source["path"], site.directory / "elasticsearch.tar.gz")
     site.write("checksum", source["checksum"])
