@@ -21,7 +21,7 @@ from steadfast_verbs import has_changed
 EL, UBUNTU = STAND_INS
 SYSTEMS = ("heartbeat", "keepalived", "pacemaker", "redis_cluster", "tomcat")
 #: all units of the first examples
-UNITS = "heartbeat keepalived corosync pacemaker nginx 'steadfast-redis@*' 'steadfast-tomcat@*' apache2"
+UNITS = "heartbeat keepalived corosync pacemaker nginx 'steadfast-redis*@*' 'steadfast-tomcat@*' apache2"
 UPDATE_LIBRARY = "DEBIAN_FRONTEND=noninteractive apt-get install --yes --reinstall libc6"
 PRETEND_OLD_RPM = """
 cd $(mktemp -d)
@@ -95,7 +95,7 @@ def run(example: Example, node: str, script: str) -> str:
 
 def read_starts(example: Example, units: str = UNITS) -> dict[str, str]:
     """Return node -> what changes if one of the units is started again, or an address moves."""
-    script = f"systemctl show --property=Id,InvocationID {units}; ip -brief address"
+    script = f"systemctl show --property=Id,InvocationID {units} | paste - - - | sort; ip -brief address"
     return {node: run(example, node, script) for node in example.nodes}
 
 

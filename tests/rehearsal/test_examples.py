@@ -79,12 +79,13 @@ def test_a_first_example_passes(site: Site, example: str) -> None:
     check_report(site)
 
 
-@pytest.mark.parametrize("release", ["bookworm", "trixie"])
+@pytest.mark.parametrize("release", ["bookworm", "trixie", "el9-stand-in"])
 def test_pacemaker_passes_and_fences_by_ipmi(site: Site, release: str) -> None:
     site.write_example("pacemaker")
     assert site.rehearse(f"--release={release}") == 0
     check_report(site)
     report = site.read_report()
+    assert ("They only stand in" in json.dumps(report)) == release.endswith("stand-in")
     [lost] = [run["fault"]["target"] for run in report["runs"] if run["fault"]["kind"] == "power_off"]
     assert f"{lost} on" in report["about"]["switched by IPMI"]
 

@@ -43,7 +43,6 @@ class Server(LocalInstance):
         self.name = name
         self.port = files["port"]
         self.unit = f"steadfast-redis@{self.port}.service"
-        self.runtime_dir = f"/run/steadfast-redis/{self.port}"
         self.account = ROOT
         self.config_path = files["config"]["path"]
         self.config = parse_config(files["config"]["text"], self.config_path)

@@ -12,7 +12,7 @@ __redis_cluster_prefix: "{{ redis_cluster_source_prefix }}/{{ __redis_cluster_na
 # What the system needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
 __redis_cluster_names: ["{{ redis_cluster_address }}"]
 __redis_cluster_needs:
-  units: ["{{ redis_cluster_service_name }}@*"]
+  units: ["{{ redis_cluster_service_name }}@*", "{{ redis_cluster_service_name }}-watch@*"]
   sysctl: "{{ redis_cluster_sysctl }}"
   targets: ["{{ redis_cluster_address }}"]
   firewall:

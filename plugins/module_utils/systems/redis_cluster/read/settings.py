@@ -138,8 +138,9 @@ def _format_client(local: LocalInstance, running: RunningSettings) -> str:
     program = "valkey-cli" if running.info.get("server_name") == "valkey" else "redis-cli"
     if local.is_foreign:
         return f"{program} -p {local.port}{' --askpass' if running.password else ''}"
+    socket = local.config.get("unixsocket")
     password = f"$(cat {os.path.dirname(local.config_path)}/password)"
-    return f"""sh -c 'REDISCLI_AUTH={password} {program} -s {local.runtime_dir}/socket "$@"' -"""
+    return f"""sh -c 'REDISCLI_AUTH={password} {program} -s {socket} "$@"' -"""
 
 
 def _list_gaps(local: LocalInstance, running: RunningSettings) -> Iterator[str]:
