@@ -24,7 +24,7 @@ LONG_LISTS := $(addprefix long-,$(filter-out heartbeat_devices,$(MAIN_SCENARIOS)
 ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix core-,$(filter-out heartbeat_interop,$(SIDE_SCENARIOS)) node tutorials) \
 	$(addprefix newest-,$(SIDE_SCENARIOS) node) oldest-tutorials \
-	$(foreach kind,alone verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux \
+	$(foreach kind,alone verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux sbd \
 	$(addprefix workload-,haproxy postgresql mariadb large_redis java_apps lvs web_stack) \
 	$(addprefix workload-,busy_tomcat mod_jk_recipes elasticsearch_clients) \
 	$(addprefix upgrade-,guide $(SYSTEMS)) rehearsal-web_stack \
@@ -36,7 +36,7 @@ BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-plays short-fuzz slow-
 # Last, and alone, those whose probes see false outages on a busy machine.
 # Beside another cluster, a long list also takes nearly twice as long.
 ALONE := long-% other-debian-% upgrade-% \
-	$(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux \
+	$(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux sbd \
 	rehearsal-readme rehearsal-web_stack \
 	$(foreach kind,core oldest newest example rehearsal alone verbs estates machines matrix,$(kind)-redis_% $(kind)-elasticsearch)
 
@@ -129,6 +129,9 @@ security: lab ## The playbooks on machines with hostile users, and with other pe
 
 selinux: lab ## The confined daemons in an emulated machine with SELinux enforcing
 	@$(LAB_PYTEST) tests/machines/test_selinux.py
+
+sbd: lab ## SBD in an emulated machine, which it resets
+	@$(LAB_PYTEST) tests/machines/test_sbd.py
 
 # Variants of other targets.
 plays-oldest plays-newest:

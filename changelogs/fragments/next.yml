@@ -12,6 +12,8 @@ major_changes:
   - The role ``node`` does the chores that you ask for, such as networks, disks and packages. The playbooks run it only on hosts where it has one.
   - A run plans once, and loads only its own system. ``tasks/cluster.yml`` of each role shows it from top to bottom.
   - The playbook ``site`` ends with one summary of all clusters.
+  - The role ``pacemaker`` sets up SBD, with the watchdog alone or with shared disks (``pacemaker_sbd_enabled``). One that you set up by hand stays as it is.
+    ``node_watchdog_blocked_modules`` keeps other watchdog drivers from loading.
 
 security_fixes:
   - heartbeat, keepalived, pacemaker - the owner of a script became root if a check or a ``cloud_address`` ran it by an interpreter or a wrapper, as in

@@ -65,7 +65,7 @@ class Guest:
 
 @contextmanager
 def open_guest(purpose: str, directory: Path) -> Iterator[Guest]:
-    """Boot the machine, and remove it afterwards. ``purpose`` is selinux or lvs."""
+    """Boot the machine, and remove it afterwards. ``purpose`` is selinux, lvs or sbd."""
     topology = {"lab": purpose, "release": "bookworm", "nodes": {"client": {"groups": ["lab_clients"]}}}
     (directory / "lab.yml").write_text(json.dumps(topology), encoding="utf-8")
     subprocess.run([sys.executable, HERE / "lab", "up", directory / "lab.yml"], check=True)

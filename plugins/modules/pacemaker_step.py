@@ -18,7 +18,7 @@ attributes:
   check_mode:
     description: Changes nothing.
     support: partial
-    details: The steps V(write), V(stop) and V(reset) are skipped.
+    details: Only the steps V(validate) and V(password) run.
   diff_mode:
     description: The plan shows the differences.
     support: none
@@ -29,8 +29,9 @@ options:
       - V(write) writes C(corosync.conf) and the key. While Pacemaker is stopped, it also renames nodes in the CIB.
       - V(stop) stops Pacemaker and corosync. V(reset) also disables them, and sets their files aside.
       - V(password) sets the password of O(user), and authenticates pcs on O(pcs_hosts).
+      - V(write_sbd_disks) writes the header of SBD on O(disks). V(check_sbd_disks) fails unless they have these uuids.
     type: str
-    choices: [validate, write, stop, reset, password]
+    choices: [validate, write, stop, reset, password, write_sbd_disks, check_sbd_disks]
     default: validate
   config:
     description: For V(validate), the result of M(steadfast.ha.cluster_render) for this node. It contains secrets.
@@ -41,6 +42,12 @@ options:
   authkey:
     description: For V(write), the key of corosync in base64.
     type: str
+  disks:
+    description: Path of each disk of SBD, and the uuid that it must have now. An empty one means a blank disk.
+    type: dict
+  watchdog_timeout:
+    description: For V(write_sbd_disks), in seconds.
+    type: int
   user:
     description: For V(password), the system user.
     type: str
@@ -64,6 +71,11 @@ validation:
   description: See C(Validation) in C(plugins/module_utils/systems/pacemaker/types.py).
   type: dict
   returned: for the step validate
+uuids:
+  description: The uuids of the new headers.
+  type: list
+  elements: str
+  returned: for the step write_sbd_disks
 copies:
   description: The dated copies of the files that were replaced or removed.
   type: list
@@ -73,7 +85,7 @@ copies:
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change import apply, pcs
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change import apply, pcs, sbd_disks
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change.validate import validate_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.corosync.parser import ParseError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import (
@@ -126,12 +138,24 @@ def _set_password(module: NodeModule) -> None:
     module.exit_json(changed=is_new or bool(hosts))
 
 
+def _write_sbd_disks(module: NodeModule) -> None:
+    uuids = sbd_disks.write_headers(make_cli(module).run, module.params["disks"], module.params["watchdog_timeout"])
+    module.exit_json(changed=True, uuids=uuids)
+
+
+def _check_sbd_disks(module: NodeModule) -> None:
+    sbd_disks.confirm_headers(make_cli(module).run, module.params["disks"])
+    module.exit_json(changed=False)
+
+
 _STEPS = {
     "validate": _validate_config,
     "write": _write_corosync_files,
     "stop": _stop_cluster_services,
     "reset": _reset_node,
     "password": _set_password,
+    "write_sbd_disks": _write_sbd_disks,
+    "check_sbd_disks": _check_sbd_disks,
 }
 _STEPS_WITH_CHECK_MODE = ("validate", "password")
 
@@ -144,6 +168,8 @@ def main() -> None:
             "config": {"type": "dict"},
             "content": {"type": "str"},
             "authkey": {"type": "str", "no_log": True},
+            "disks": {"type": "dict"},
+            "watchdog_timeout": {"type": "int"},
             "user": {"type": "str"},
             "password": {"type": "str", "no_log": True},
             "pcs_hosts": {"type": "dict", "default": {}},
@@ -153,6 +179,8 @@ def main() -> None:
             ("step", "validate", ("config",)),
             ("step", "write", ("content", "authkey")),
             ("step", "password", ("user", "password")),
+            ("step", "write_sbd_disks", ("disks", "watchdog_timeout")),
+            ("step", "check_sbd_disks", ("disks",)),
         ],
         supports_check_mode=True,
     )

@@ -13,6 +13,7 @@ from module_utils.catalogue.output import format_findings
 from module_utils.catalogue.rule import apply_rules
 from module_utils.pipeline.errors import ValidationError, raise_errors
 from module_utils.pipeline.planning.assessment import collect_planned_facts
+from module_utils.systems.pacemaker.change.sbd_validate import make_no_change
 from module_utils.systems.pacemaker.config.cib.compose import DesiredCib, compose_cib
 from module_utils.systems.pacemaker.config.corosync.file import summarize_file
 from module_utils.systems.pacemaker.config.layout import DEFAULT_LAYOUT, complete_layout
@@ -31,6 +32,7 @@ NOTHING_PENDING = {
     **dict.fromkeys(("certificate_reason", "pcs_reason", "cib")),
     "findings": (),
     "new_password": "",
+    "sbd": make_no_change(),
     **dict.fromkeys(("enabled_units", "active_resources", "join_moves", "new_addresses", "diffs"), ()),
     **dict.fromkeys(("environment_differs", "agents_differ", "drop_ins_differ"), False),
 }
@@ -55,6 +57,7 @@ def make_bare_state() -> dict[str, Any]:
         "corosync": {**corosync, "file": summarize_file("", "")},
         "units": {service: {"pid": 0, "is_enabled": False} for service in DEFAULT_LAYOUT["services"]},
         "stopped_helpers": {},
+        "sbd": dict.fromkeys(("is_running", "is_enabled", "is_managed", "has_fence_device"), False),
         "fence_failures": {},
         "interfaces": {},
         "local": {},

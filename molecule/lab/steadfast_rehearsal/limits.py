@@ -38,12 +38,23 @@ _MIB_PER_UNIT = {"k": 1 / 1024, "m": 1, "g": 1024}
 
 def check_devices(hosts: Sequence[Host]) -> None:
     """Raise LabError if a role would need a part of the real machine."""
+    if names := [host.name for host in hosts if _is_on(host.variables.get("pacemaker_sbd_enabled"))]:
+        raise LabError(
+            f"pacemaker_sbd_enabled is set on {', '.join(names)}. In a twin, SBD would reset this machine. To rehearse "
+            f"the rest, write \"pacemaker_sbd_enabled: false\" under 'variables' in {FILE_NAME}. If SBD is the only "
+            'fencing, add "pacemaker_without_fencing: I accept that data may be lost"'
+        )
     for variable, (need, off) in _NEEDS_OF_THE_MACHINE.items():
         if names := [host.name for host in hosts if host.variables.get(variable)]:
             raise LabError(
                 f"{variable} needs {need} on {', '.join(names)}. In a twin that would be of this machine. "
                 f"Switch it off for the twin: under 'variables' in {FILE_NAME}, write \"{variable}: {off}\""
             )
+
+
+def _is_on(value: object) -> bool:
+    """An inventory in INI format has booleans as text."""
+    return str(value).lower() in ("true", "yes", "on", "1")
 
 
 def list_replacements(survey: Survey) -> dict[str, object]:

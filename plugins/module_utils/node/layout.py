@@ -58,6 +58,7 @@ SYSCTL = "/etc/sysctl.d/zz-steadfast-node.conf"
 FORMER_SYSCTL = "/etc/sysctl.d/99-z-steadfast-node.conf"
 WATCHDOG_UNIT = "steadfast-watchdog.service"
 WATCHDOG = f"/etc/systemd/system/{WATCHDOG_UNIT}"
+WATCHDOG_BLOCKLIST = "/etc/modprobe.d/steadfast-watchdog.conf"
 
 INITIATOR = "/etc/iscsi/initiatorname.iscsi"
 RULES = "/etc/udev/rules.d/99-steadfast-disks.rules"

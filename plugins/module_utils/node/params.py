@@ -309,12 +309,16 @@ def _parse_needs(host_input: HostInput) -> NeedsParams:
     if variables["watchdog_module"]:
         module = _check_format("node_watchdog_module", "name", variables["watchdog_module"])
         own_needs["watchdog"] = [module.replace("-", "_")]
+    names = variables["watchdog_blocked_modules"]
+    blocked = [_check_format("node_watchdog_blocked_modules", "name", name).replace("-", "_") for name in names]
+    if blocked and not set(own_needs.get("watchdog", ())).difference(blocked):
+        raise ValidationError("node_watchdog_blocked_modules: name another driver in node_watchdog_module")
     needs = {system: _parse_role_needs(system, declared) for system, declared in variables["play"]["needs"].items()}
     if own_needs.get("sysctl") and "sysctl" in variables["play"]["play_variables"]:
         for entry in needs.values():
             for name in variables["sysctl"] or ():
                 entry.setdefault("sysctl", {})[name] = own_needs["sysctl"][name]
-    return {"own_needs": own_needs, "needs": needs}
+    return {"own_needs": own_needs, "needs": needs, "watchdog_blocked_modules": blocked}
 
 
 def _parse_role_needs(role: str, declared: Variables) -> Needs:

@@ -40,7 +40,7 @@ _FILES_AND_UNITS: dict[str, tuple[Iterable[str], Iterable[str]]] = {
     "network": ([pattern for patterns in layout.PATTERNS.values() for pattern in patterns], layout.UNITS.values()),
     "time": (dict(layout.CHRONY.values()).values(), [*dict(layout.CHRONY.values()), *layout.OTHER_DAEMONS]),
     "sysctl": ([layout.SYSCTL, layout.FORMER_SYSCTL], []),
-    "watchdog": ([layout.WATCHDOG], [layout.WATCHDOG_UNIT]),
+    "watchdog": ([layout.WATCHDOG, layout.WATCHDOG_BLOCKLIST], [layout.WATCHDOG_UNIT]),
     "updates": ([layout.APT, *map(layout.DROP_IN.format, _TIMERS)], _TIMERS),
     "iscsi": ([layout.INITIATOR], []),
     "disks": ([layout.RULES, layout.MULTIPATH], [layout.MULTIPATHD]),

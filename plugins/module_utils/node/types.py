@@ -70,6 +70,7 @@ class NeedsParams(TypedDict):
     """What the host and its systems need."""
 
     own_needs: Needs
+    watchdog_blocked_modules: list[str]
     #: system -> its needs
     needs: dict[str, Needs]
 
@@ -152,6 +153,8 @@ class WatchdogWanted(TypedDict, total=False):
     """The watchdog driver."""
 
     module: str
+    #: other drivers that must not take its place
+    blocked: list[str]
 
 
 class IscsiWanted(TypedDict, total=False):

@@ -306,6 +306,8 @@ def _merge_needs(params: Params, state: State) -> Wanted:
     modules = [module for needs in all_needs for module in needs.get("watchdog", ())]
     if modules and ("watchdog" in role_needs or "watchdog" in state["record"] or not state["watchdog"]["has_device"]):
         wanted["watchdog"] = {"module": modules[-1]}
+        if params["watchdog_blocked_modules"]:
+            wanted["watchdog"]["blocked"] = params["watchdog_blocked_modules"]
     return wanted
 
 

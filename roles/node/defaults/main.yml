@@ -38,6 +38,7 @@ node_manage_multipath: false
 node_sysctl: {}
 node_promote_secondaries: false
 node_watchdog_module: ""
+node_watchdog_blocked_modules: []
 node_selinux_booleans: {}
 node_selinux_ports: {}
 node_selinux_contexts: {}

@@ -230,6 +230,11 @@ argument_specs:
         type: str
         default: ""
         description: Watchdog driver to load now and at boot, such as C(iTCO_wdt) or C(softdog).
+      node_watchdog_blocked_modules:
+        type: list
+        elements: str
+        default: []
+        description: Other watchdog drivers to unload and to block, so that C(/dev/watchdog) is that of O(node_watchdog_module).
       node_selinux_booleans:
         type: dict
         default: {}

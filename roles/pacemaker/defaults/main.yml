@@ -30,6 +30,13 @@ pacemaker_quorum: {}
 pacemaker_qdevice: {}
 pacemaker_qnetd_ca: "{{ __pacemaker_qnetd_ca.content | default('') }}"
 
+# SBD
+pacemaker_sbd_enabled: false
+pacemaker_sbd_devices: []
+pacemaker_sbd_watchdog: /dev/watchdog
+pacemaker_sbd_options: {}
+pacemaker_sbd_template: sbd.j2
+
 # Templates
 pacemaker_config_template: corosync.conf.j2
 pacemaker_environment_template: pacemaker.j2

@@ -234,6 +234,31 @@ argument_specs:
         default: "{{ __pacemaker_qnetd_ca.content | default('') }}"
         description: CA certificate of qnetd in base64. By default it is read from the host O(pacemaker_qdevice.qnetd).
 
+      # SBD
+      pacemaker_sbd_enabled:
+        type: bool
+        default: false
+        description:
+          - Fence by SBD? A change restarts the cluster in maintenance mode. Refused in a container.
+          - V(false) switches off only an SBD that the role has set up.
+      pacemaker_sbd_devices:
+        type: list
+        elements: str
+        default: []
+        description: Up to three blank disks that all nodes share, in the same order on each host. Empty means the watchdog alone.
+      pacemaker_sbd_watchdog:
+        type: str
+        default: /dev/watchdog
+        description: The watchdog of this host. C(node_watchdog_module) loads its driver.
+      pacemaker_sbd_options:
+        type: dict
+        default: {}
+        description: Settings of sbd(8), such as C(SBD_WATCHDOG_TIMEOUT) (5 seconds), C(SBD_DELAY_START), C(SBD_STARTMODE) and C(SBD_TIMEOUT_ACTION).
+      pacemaker_sbd_template:
+        type: str
+        default: sbd.j2
+        description: Template for C(/etc/default/sbd), or C(/etc/sysconfig/sbd) on EL.
+
       # Templates
       pacemaker_config_template:
         type: str

@@ -13,6 +13,10 @@
   ansible.builtin.include_tasks: certificate.yml
   when: __cluster_plan.details.hosts.certificate | length > 0
 
+- name: Prepare the disks and the CIB for the change of SBD
+  ansible.builtin.include_tasks: sbd_prepare.yml
+  when: __cluster_plan.details.hosts.sbd_prepare | length > 0
+
 - name: Remove former members
   ansible.builtin.include_tasks: remove_nodes.yml
   when: __cluster_plan.details.hosts.remove | length > 0
@@ -33,6 +37,10 @@
 - name: Stop corosync, write its files, or reload it
   ansible.builtin.include_tasks: corosync.yml
   when: (__cluster_plan.details.hosts.stop + __cluster_plan.details.hosts.write + __cluster_plan.details.hosts.reload) | length > 0
+
+- name: Switch SBD on or off, or change its settings
+  ansible.builtin.include_tasks: sbd.yml
+  when: __cluster_plan.details.hosts.sbd | length > 0
 
 - name: Start the nodes, and wait until all have joined
   ansible.builtin.include_tasks: start.yml

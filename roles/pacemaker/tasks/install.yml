@@ -18,6 +18,13 @@
     cluster_packages: "{{ __pacemaker_chosen_packages.cluster + __pacemaker_chosen_packages.agents }}"
   when: __cluster_files.validation.missing_packages | length > 0
 
+# Debian's package enables it. If this run ended here, the next boot would start sbd with the settings of the package.
+- name: Disable sbd until it has its settings
+  ansible.builtin.systemd_service:
+    name: sbd.service
+    enabled: false
+  when: __cluster_files.config.sbd is not none and 'sbd' in __cluster_files.validation.missing_packages
+
 - name: Test the new files again
   ansible.builtin.include_tasks: ../../cluster/tasks/retest.yml
   when: __cluster_plan.retests_after_packages

@@ -18,7 +18,7 @@ from module_utils.systems.pacemaker.config.cib.existing import (
     ExistingObjects,
 )
 from module_utils.systems.pacemaker.config.cib.types import CONFIGURATION_KEYS
-from pacemaker_variables import compose_variables
+from pacemaker_variables import compose_variables, make_run
 
 ROOT = Path(__file__).resolve().parents[3]
 RECORDED = ROOT / "tests" / "unit" / "systems" / "pacemaker" / "recorded" / "metadata"
@@ -83,7 +83,15 @@ def test_an_example_inventory_gives_a_valid_cib(directory: Path) -> None:
         compose(variables, [*members, "another"])
 
 
-@pytest.mark.parametrize("file", FENCING, ids=lambda file: file.stem)
+@pytest.mark.parametrize("file", [file for file in FENCING if "sbd" in file.stem], ids=lambda file: file.stem)
+def test_the_role_adds_a_valid_fence_device_for_sbd(file: Path) -> None:
+    variables = {name: value for name, value in load_variables(file).items() if name.startswith("sbd_")}
+    configuration = make_run(3, **variables).check().configs["node1"]["configuration"]
+    (agent,) = list_agents(compose(configuration, ["node1", "node2", "node3"]))
+    assert agent in METADATA
+
+
+@pytest.mark.parametrize("file", [file for file in FENCING if "sbd" not in file.stem], ids=lambda file: file.stem)
 def test_every_node_is_fenced_by_devices_that_know_their_parameters(file: Path) -> None:
     variables = load_variables(file)
     assert list_agents(compose(variables, ["web1", "web2", "web3"])) <= METADATA.keys()

@@ -137,6 +137,7 @@ def test_a_change_of_the_files_does_not_change_a_board() -> None:
         ({"a": "192.0.2.1", "b": "192.0.2.2"}, {}, {"networks": [{"subnet": "192.0.2.0/30"}]}, "no room"),
         (PAIR, {}, {"networks": [{"subnet": "198.51.100.0/24", "interface": "eth0"}]}, "two interfaces"),
         (PAIR, {}, {"networks": [{"subnet": "198.51.100.0/24", "addresses": {"c": "198.51.100.1"}}]}, "no host c"),
+        (PAIR, {"pacemaker_sbd_enabled": "yes"}, {}, "pacemaker_sbd_enabled: false"),
         (PAIR, {"node_shared_disks": [{"name": "data"}]}, {}, "node_shared_disks: []"),
         (PAIR, {"pacemaker_fence_devices": DEVICES}, {}, "the board of a has no password"),
         (PAIR, FENCING, {"boards": {"b": {"address": "203.0.113.11"}}}, "a and b have one board"),

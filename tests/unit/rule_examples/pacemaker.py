@@ -249,6 +249,7 @@ EXAMPLES: dict[str, Example] = {
     "config-not-loaded": example(on_second=put("corosync/loaded", **{"totem.token": "4000"})),
     "quorum-device-unusable": example(qdevice=DEVICE, on_all=put("corosync", device="")),
     "pcsd-stopped": example(on_second=put("stopped_helpers", pcsd="pcsd.service was stopped by hand")),
+    "sbd-not-running": example(on_second=put("sbd", is_managed=True)),
     "resource-unhealthy": example(on_all=put("resources/web-server", failed=True)),
     "clone-incomplete": example(
         resources=[{"name": "db", "agent": "ocf:pacemaker:Stateful"}],

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from ...pipeline.errors import ValidationError
 from ..blocks import format_own_file
 from ..change import Change, check_running, get_before
-from ..layout import DAEMON_RELOAD, FORMER_SYSCTL, MAY_FAIL, SYSCTL, WATCHDOG, WATCHDOG_UNIT
+from ..layout import DAEMON_RELOAD, FORMER_SYSCTL, MAY_FAIL, SYSCTL, WATCHDOG, WATCHDOG_BLOCKLIST, WATCHDOG_UNIT
 from ..types import State, WatchdogWanted
 
 
@@ -43,7 +43,10 @@ def plan_watchdog(wanted: WatchdogWanted, state: State) -> Change:
     if not module:
         stop = [MAY_FAIL, "systemctl", "disable", "--now", WATCHDOG_UNIT]
         return Change(
-            "unload the watchdog driver", first=[stop, *unload], files={WATCHDOG: ""}, commands=[DAEMON_RELOAD]
+            "unload the watchdog driver",
+            first=[stop, *unload],
+            files={WATCHDOG: "", WATCHDOG_BLOCKLIST: ""},
+            commands=[DAEMON_RELOAD],
         )
     if module not in watchdog["available"]:
         raise ValidationError(
@@ -51,11 +54,18 @@ def plan_watchdog(wanted: WatchdogWanted, state: State) -> Change:
         )
     unit = ["[Unit]", "Description=Watchdog driver (steadfast.ha)", "DefaultDependencies=no", "Before=sysinit.target"]
     unit += ["[Service]", "Type=oneshot", "RemainAfterExit=yes", f"ExecStart=/sbin/modprobe {module}"]
+    blocked = wanted.get("blocked", [])
+    # The first driver gets /dev/watchdog, so ours is loaded anew. One that is in use stays until the next boot.
+    unit += [f"ExecStartPre=-/sbin/modprobe --remove {name}" for name in (*blocked, module) if blocked]
+    blocklist = format_own_file([f"blacklist {name}" for name in blocked]) if blocked else ""
     return Change(
         f"load the watchdog driver {module}",
         check_running(state, WATCHDOG_UNIT) if watchdog["has_device"] else ["there is no /dev/watchdog"],
         first=unload,
-        files={WATCHDOG: format_own_file([*unit, "[Install]", "WantedBy=sysinit.target"])},
+        files={
+            WATCHDOG: format_own_file([*unit, "[Install]", "WantedBy=sysinit.target"]),
+            WATCHDOG_BLOCKLIST: blocklist,
+        },
         commands=[DAEMON_RELOAD, ["systemctl", "enable", WATCHDOG_UNIT], ["systemctl", "restart", WATCHDOG_UNIT]],
         before={module: was_loaded.get(module, module in watchdog["loaded"])},
     )

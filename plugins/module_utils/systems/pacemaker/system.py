@@ -21,6 +21,7 @@ from .config.render import (
     list_secrets,
     render_config,
 )
+from .config.sbd.settings import SBD_DROP_IN, SBD_FILE
 from .config.values import compute_values
 from .read.cluster import describe_cluster, list_disabled_units, list_drained, list_missing, list_planned_members
 from .read.members import list_members, list_served_addresses
@@ -60,7 +61,7 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
 
 PACEMAKER: System[Params, State, Values, Config, Validation] = System(
     name="pacemaker",
-    templates=(COROSYNC_CONF, ENVIRONMENT, BOOT_DELAY, GUARD_DROP_IN),
+    templates=(COROSYNC_CONF, ENVIRONMENT, BOOT_DELAY, GUARD_DROP_IN, SBD_FILE, SBD_DROP_IN),
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
     compute_values=compute_values,

@@ -21,6 +21,7 @@ from .config.cib.types import Configuration, Pairs, Secrets
 from .config.corosync.parser import Config as ParsedConfig
 from .config.distribution import Distribution, Packages
 from .config.layout import Layout
+from .config.sbd.types import SbdChange, SbdConfig, SbdState
 from .config.status import CibSummary, Status
 
 
@@ -49,6 +50,8 @@ class VariableParams(CommonParams):
     corosync_logging: Pairs
     qdevice: Qdevice
     qnetd_ca: str
+    sbd_enabled: bool
+    sbd_options: Pairs
     authkey: str
     hacluster_password: str
     manage_pcs: bool
@@ -253,6 +256,7 @@ class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'r
     slow: Optional[SlowFacts]
     cib: CibSummary
     corosync: CorosyncState
+    sbd: SbdState
     #: by the keys of ``pacemaker_services``
     units: dict[str, UnitState]
     #: whether the start guard keeps Pacemaker stopped. Then ``manual_stop`` has its reason, and no run starts it.
@@ -373,6 +377,9 @@ class Config(TypedDict):
     agents: list[FileEntry]
     #: the delay at boot; with the agent pgsqlms also those that call the start guard
     drop_ins: list[RenderedFile]
+    #: None unless ``pacemaker_sbd_enabled``
+    sbd: Optional[SbdConfig]
+    sbd_state: SbdState
     #: that of the params, with what corosync.conf decides about the fencing of a pair
     configuration: Configuration
     #: whether an adopted cluster runs with these settings already, so that they work
@@ -404,6 +411,7 @@ class Validation(CommonValidation):
     environment_differs: bool
     agents_differ: bool
     drop_ins_differ: bool
+    sbd: SbdChange
     #: units of declared resources that start at boot
     enabled_units: list[str]
     #: declared resources that are active on this node already

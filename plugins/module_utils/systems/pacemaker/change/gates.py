@@ -11,6 +11,7 @@ from ....catalogue.rule import Gate
 from ....pipeline import endings
 from ....pipeline.planning import vips
 from ..read.replicas import NO_REPLICA_READY
+from .sbd_plan import GATES as SBD_GATES
 from .validate import STARTS_OUTSIDE_CLUSTER
 
 SET_HOST_NAME = ValueAdvice(
@@ -102,6 +103,7 @@ GATES = (
     VERB_WITHOUT_QUORUM,
     NO_HAND_OVER,
     NO_REPLICA_READY,
+    *SBD_GATES,
     *endings.GATES,
     NEW_CHECK_FAILS,
     vips.VIP_IS_GATEWAY,

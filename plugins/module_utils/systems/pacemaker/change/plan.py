@@ -17,6 +17,7 @@ from ..read.cluster import describe_cluster
 from ..rules.node import KINDS
 from ..types import PacemakerCluster
 from .preconditions import ClusterChange, check_preconditions
+from .sbd_plan import plan_sbd
 
 
 class Phase(enum.Enum):
@@ -24,12 +25,14 @@ class Phase(enum.Enum):
 
     PREPARE = "prepare"
     CERTIFICATE = "certificate"
+    SBD_PREPARE = "sbd_prepare"
     REMOVE = "remove"
     RESET = "reset"
     MAINTENANCE_ON = "maintenance_on"
     STOP = "stop"
     WRITE = "write"
     RELOAD = "reload"
+    SBD = "sbd"
     START = "start"
     ROLLING = "rolling"
     MAINTENANCE_OFF = "maintenance_off"
@@ -47,6 +50,13 @@ class Expected(TypedDict):
     tolerates: list[str]
 
 
+class SbdDetails(TypedDict):
+    """See ``SbdPlan``."""
+
+    blank_disks: list[int]
+    outdated_disks: dict[str, str]
+
+
 class Details(TypedDict):
     """The part of the plan that the role's task files read."""
 
@@ -56,12 +66,15 @@ class Details(TypedDict):
     joined: Expected
     waits_for_join: bool
     pushes_cib: bool
+    sbd: SbdDetails
 
 
 def plan_change(cluster: PacemakerCluster) -> Plan:
     """Return what the run does. Raises ValidationError with every precondition that fails."""
     coordinator = next(iter(cluster.values.values()))["coordinator"]
     restarts_all = any(config["change"]["action"] == "restart" for config in cluster.configs.values())
+    sbd = plan_sbd(cluster, coordinator)
+    restarts_all = restarts_all or sbd.restarts_cluster
     restarts = _plan_rolling_restarts(cluster, restarts_all)
     restarts_corosync = restarts_all or any("corosync" in names for names in restarts.values())
     change = ClusterChange(cluster, coordinator, restarts_corosync, restarts_all or _is_cold_start(cluster, restarts))
@@ -70,13 +83,16 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
         cluster.validations[coordinator]["new_addresses"],
         [state["interfaces"] for state in cluster.states.values()],
     )
-    require_acceptance([*check_preconditions(change), *new_addresses], cluster.request.acceptance)
+    findings = [*sbd.findings, *new_addresses]
+    require_acceptance([*check_preconditions(change), *findings], cluster.request.acceptance)
 
     reload_hosts = [] if restarts_all else _select_reloading_hosts(change)
     loses_quorum = bool(reload_hosts) and not change.has_quorum(change.keys, change.list_node_ids(only_running=True))
     steps = [
         *(step for host in cluster.configs for step in _plan_node(cluster, host, restarts_all)),
         *((Phase.ROLLING, _describe_restart(cluster, host, services)) for host, services in restarts.items()),
+        *((Phase.SBD_PREPARE, step) for step in sbd.first_steps),
+        *((Phase.SBD, step) for step in sbd.last_steps),
         *_plan_node_removals(change),
         *((Phase.RELOAD, Step(host, "reload corosync on all nodes", "corosync.conf changes")) for host in reload_hosts),
         *_plan_maintenance(change, is_needed=restarts_all or bool(restarts) or loses_quorum),
@@ -105,9 +121,10 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
             joined=joined,
             waits_for_join=waits_for_join,
             pushes_cib=pushes_cib,
+            sbd=SbdDetails(blank_disks=sbd.blank_disks, outdated_disks=sbd.outdated_disks),
         ),
         expected={host: {"expected_nodes": joined["expected_nodes"]} for host in cluster.configs if has_stopped_node},
-        findings=new_addresses,
+        findings=findings,
         warnings=list(_list_warnings(change)),
         new_hosts=[
             host

@@ -53,6 +53,7 @@ from ..types import Config, Validation
 from .endings import find_endings
 from .patch import CibPatcher
 from .pcs import check_pcs_setup, find_new_password
+from .sbd_validate import make_no_change, validate_sbd, validate_sbd_fencing
 
 STARTS_OUTSIDE_CLUSTER = Gate(
     "starts-outside-cluster", "A declared resource also starts without Pacemaker", "It would run on two nodes", "always"
@@ -94,6 +95,7 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         environment_differs=old_block != new_block,
         agents_differ=bool(find_differing(config["agents"])),
         drop_ins_differ=any(read_text(file["path"]) != file["content"] for file in config["drop_ins"]),
+        sbd=make_no_change(),
         enabled_units=[],
         active_resources=[],
         new_addresses=[],
@@ -113,6 +115,7 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
             "qnetd cannot be asked for a certificate. "
             "Run steadfast.ha.pacemaker with that host up, and in the group pacemaker_qnetd"
         )
+    validate_sbd(cli.run, config, validation)
     _validate_cib(cli, config, validation)
     validation["is_pending"] = _has_pending_changes(config, validation)
     return validation
@@ -224,6 +227,7 @@ def _validate_cib(cli: Cli, config: Config, validation: Validation) -> None:
             return
         live = make_empty_cib() if values["reset_reason"] else patcher.read_current_cib(params["layout"])
         rename_nodes(live, config["node_names"])
+        validate_sbd_fencing(patcher, live, config, validation)
         compare_cib(patcher, live, config, validation)
     except (ValidationError, HostError) as error:
         validation["errors"].append(str(error))
@@ -335,6 +339,8 @@ def _has_pending_changes(config: Config, validation: Validation) -> bool:
             validation["diffs"],
             validation["agents_differ"],
             validation["drop_ins_differ"],
+            validation["sbd"]["reasons"],
+            validation["sbd"]["files_differ"],
             validation["enabled_units"],
             validation["missing_packages"],
             validation["upgrades"],

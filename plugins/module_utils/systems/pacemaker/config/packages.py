@@ -5,14 +5,16 @@
 from __future__ import annotations
 
 import fnmatch
+from typing import Optional
 
 from ....host.availability import PackageRequest, build_request
 from ..types import Config, Params, Validation
 from .cib.types import GroupAgents
 from .distribution import Packages
+from .sbd.types import PACKAGE, SbdConfig
 
 
-def choose_packages(params: Params, *, has_qdevice: bool) -> Packages:
+def choose_packages(params: Params, *, has_qdevice: bool, sbd: Optional[SbdConfig] = None) -> Packages:
     """Return the packages of the variables, or else those of the distribution."""
     distribution = params["distribution"]
     cluster = list(distribution["packages"])
@@ -20,8 +22,11 @@ def choose_packages(params: Params, *, has_qdevice: bool) -> Packages:
         cluster += distribution["pcs_packages"]
     if has_qdevice:
         cluster += distribution["qdevice_packages"]
+    requested = list(params["agent_packages"] or distribution["agent_packages"])
+    if sbd:
+        requested += [PACKAGE, "fence-agents-sbd"] if sbd["devices"] else [PACKAGE]
     agents = []
-    for name in params["agent_packages"] or distribution["agent_packages"]:
+    for name in requested:
         aliases = distribution["agent_aliases"].items()
         matches = [names for pattern, names in aliases if fnmatch.fnmatch(name, pattern) and name not in names]
         agents += matches[0] if matches else [name]

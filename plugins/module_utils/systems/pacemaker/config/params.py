@@ -65,6 +65,7 @@ def parse_params(host_input: HostInput) -> Params:
         errors += check_single_line(f"pacemaker_{name}", variables[name])
         errors += _check_blanks(f"pacemaker_{name}", variables[name])
     errors += check_single_line("pacemaker_environment", variables["environment"])
+    errors += check_single_line("pacemaker_sbd_options", variables["sbd_options"])
     if params["qdevice"] and not params["qdevice"].get("host"):
         errors.append("pacemaker_qdevice.host: is missing. Set it to the address of the host that runs qnetd")
     maintenance_mode = configuration["properties"].get("maintenance-mode")

@@ -43,6 +43,8 @@ from .layout import (
     list_guard_drop_ins,
 )
 from .packages import choose_packages
+from .sbd.fencing import DISK_DEVICE, WATCHDOG_DEVICE, add_sbd_fencing
+from .sbd.settings import render_sbd
 
 COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
 #: becomes a marked block in the distribution's file: its text, without the header
@@ -75,7 +77,9 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
     keys = parse_rendered(corosync_conf).keys
     nodes = index_nodes(keys)
     state = host.state
-    configuration = _adapt_fencing(host, keys)
+    sbd = render_sbd(params, keys, render) if params["sbd_enabled"] else None
+    configuration = add_sbd_fencing(params["configuration"], sbd) if sbd else params["configuration"]
+    configuration = _adapt_fencing(host, configuration, keys)
     online_ids = {
         node_id
         for node_id, node in index_nodes(state["corosync"]["loaded"]).items()
@@ -90,10 +94,12 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
     change = _derive_change(host, keys, corosync_conf["content"])
     return Config(
         corosync_conf=corosync_conf,
-        packages=choose_packages(params, has_qdevice=has_device(keys)),
+        packages=choose_packages(params, has_qdevice=has_device(keys), sbd=sbd),
         environment=environment,
         agents=_list_agent_files(params["layout"]["cib_dir"]),
         drop_ins=drop_ins,
+        sbd=sbd,
+        sbd_state=state["sbd"],
         configuration=configuration,
         is_proven=params["adopted"] and state["quorate"] and change["action"] in ("none", "write"),
         current_addresses=state["cib"]["addresses"],
@@ -126,18 +132,20 @@ def _list_agent_files(cib_dir: str) -> list[FileEntry]:
     ]
 
 
-def _adapt_fencing(host: PacemakerHost, keys: Keys) -> Configuration:
+def _adapt_fencing(host: PacemakerHost, configuration: Configuration, keys: Keys) -> Configuration:
     """Return the CIB variables with the fence delay and link fencing that fit this corosync.conf.
 
     Only in a pair whose halves both fence does it matter which one is faster.
     """
-    configuration = host.params["configuration"]
     nodes = index_nodes(keys).values()
     if not do_both_halves_fence(keys, str(configuration["properties"].get("no-quorum-policy"))):
         return {**configuration, "fence_delay": 0}
     links = [address for node in nodes if node.name == host.params["node_name"] for address in node.addresses.values()]
     if len(links) == 1 and can_fence_without_link(configuration["fence_devices"], links[0], host.state["interfaces"]):
         remaining_ids = [] if host.params["scope"] == "full" else host.state["cib"]["fencing_ids"]
+        if host.state["sbd"]["is_managed"]:
+            # These are declared, or leave with SBD.
+            remaining_ids = [name for name in remaining_ids if name not in (DISK_DEVICE, WATCHDOG_DEVICE)]
         return add_link_fencing(configuration, [node.name for node in nodes], remaining_ids)
     return configuration
 

@@ -30,6 +30,7 @@ from ..config.corosync.parser import parse_cmap
 from ..config.databases import list_promoted
 from ..config.layout import Layout, get_config_path, get_key_path
 from ..config.nodes import get_own_name, list_awaited_nodes
+from ..config.sbd.types import UNIT as SBD_UNIT
 from ..rules.databases import find_unpromotable
 from ..rules.gate import check_node
 from ..types import CorosyncState, Expectation, SlowFacts, State
@@ -41,6 +42,7 @@ from .files import read_files
 from .group_agents import read_checks, read_cloud_addresses
 from .local import list_offers, read_local_resources
 from .replicas import ask_start_guard, list_lagging
+from .sbd import read_sbd_state
 from .status import make_stopped_status
 from .summary import summarize_cib
 
@@ -117,12 +119,13 @@ def _read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
         cib = read_cib_from_disk(layout)
     by_name = systemd.read_units(
         cli.run,
-        list(layout["services"].values()),
+        [*layout["services"].values(), SBD_UNIT],
         "MainPID",
         "UnitFileState",
         "ActiveEnterTimestamp",
         "InactiveEnterTimestamp",
     )
+    sbd = read_sbd_state(by_name.pop(SBD_UNIT, {}), cib)
     units = {service: by_name.get(name, {}) for service, name in layout["services"].items()}
     links = network.read_links(cli.run)
     resources = [] if cib is None else cib.findall("configuration/resources/*")
@@ -155,6 +158,7 @@ def _read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
         "slow": None,
         "cib": summary,
         "corosync": corosync,
+        "sbd": sbd,
         "manual_stop": rebuild or manual_stop,
         "lagging_replicas": [],
         "needs_rebuild": bool(rebuild),

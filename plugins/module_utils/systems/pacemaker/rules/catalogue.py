@@ -10,7 +10,7 @@ from ....catalogue.rules import machines, members, standbys, vips
 from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
 from ....catalogue.rules.root_commands import ROOT_COMMAND_UNSAFE
 from ..types import PacemakerRule
-from . import cib, corosync, corosync_errors, databases, exposure, fencing, group_agents, local, membership, status
+from . import cib, corosync, corosync_errors, databases, exposure, fencing, group_agents, local, membership, sbd, status
 
 RULES: Sequence[PacemakerRule] = (
     CLIENTS_NOT_SERVED,
@@ -20,6 +20,7 @@ RULES: Sequence[PacemakerRule] = (
     *databases.RULES,
     *group_agents.RULES,
     *fencing.RULES,
+    *sbd.RULES,
     *cib.RULES,
     *corosync_errors.RULES,
     *corosync.RULES,

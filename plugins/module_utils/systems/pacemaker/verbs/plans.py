@@ -191,6 +191,7 @@ def _list_other_changes(cluster: PacemakerCluster, host: str) -> list[str]:
     changes = {
         "the configuration differs": diffs or validation["cib_changes"],
         "packages have to be installed": validation["missing_packages"] or validation["upgrades"],
+        "SBD has to restart": validation["sbd"]["reasons"],
         "the members change": config["change"]["removed_nodes"] or cluster.values[host]["reset_reason"],
         "the key changes": has_new_key and "key" not in params["rotates"],
         "the password changes": _has_new_password(cluster, host) and "password" not in params["rotates"],

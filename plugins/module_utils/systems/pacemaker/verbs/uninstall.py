@@ -9,10 +9,13 @@ from typing import Optional
 from ....host.directories import require_trusted
 from ....uninstall.types import Footprint, describe_stopped_services
 from ..config import layout as paths
+from ..config.sbd import files as sbd_files
+from ..config.sbd.types import UNIT as SBD_UNIT
 from ..config.units import list_declared_units
 from ..types import Config, Params
 
 _QNETD_NOTE = "qnetd is removed, too, if the role has installed it and it serves no other cluster"
+_SBD_NOTE = "the disks of SBD keep their header"
 _SET_PROPERTY = ["crm_attribute", "--type=crm_config"]
 
 
@@ -43,7 +46,7 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
             # only the dated copies that the role makes
             secrets=[f"{path}.2???????T??????" for path in (paths.get_key_path(layout), cib_dir)],
             foreign_secrets=["/var/lib/pacemaker/pengine"],
-            notes=["the cluster was adopted. It gets its former files, and goes on with its present CIB and key"],
+            notes=["the cluster was adopted. It gets its former files, and goes on with its present CIB, key and SBD"],
         )
     return Footprint(
         # In this order: without fencing, the resources of a lost node would start a second time.
@@ -54,13 +57,14 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
         units=[services["pacemaker"]],
         # No Pacemaker may see that a node is lost.
         last_units=[*(services[name] for name in ("qdevice", "corosync", "pcsd")), "pcsd-ruby.service"],
-        # of cluster-glue
-        package_units=["logd.service"],
+        # logd is of cluster-glue. sbd stops with corosync, and must never be killed: that resets the node.
+        package_units=["logd.service", *([SBD_UNIT] if params["sbd_enabled"] else [])],
         # of the fence agent for multipath
         idle_units=["multipathd*"],
         addresses=[address for address in params["expected_resources"].values() if address],
         paths=[
             *files,
+            *(sbd_files.list_paths(params) if params["sbd_enabled"] else []),
             f"{layout['config_dir']}/qdevice/net/qnetd.crt",
         ],
         secrets=[
@@ -85,6 +89,7 @@ def describe_footprint(_variables: object, params: Params, _config: Optional[Con
         cluster_paths=[paths.get_key_path(layout)],
         notes=[
             describe_stopped_services(list_declared_units(params["configuration"])),
+            *([_SBD_NOTE] if params["sbd_enabled"] else []),
             *([_QNETD_NOTE] if params["qdevice"] else []),
         ],
     )

@@ -1,0 +1,173 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Step plan for SBD: which disks get a header, whether the cluster restarts, and what is refused."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass, field
+
+from ....catalogue.finding import Finding
+from ....catalogue.rule import Gate
+from ....pipeline.errors import raise_errors, shorten_reasons
+from ....pipeline.plan import Step
+from ..config.sbd.fencing import compute_message_timeout
+from ..config.sbd.types import Disk, Header
+from ..types import PacemakerCluster
+
+DISK_UNUSABLE = Gate(
+    "sbd-disk-unusable",
+    "A disk for SBD has other data, or is not the same on all nodes",
+    "Data would be lost, or a node would miss its message",
+    "always",
+)
+DISK_UNPROVEN = Gate(
+    "sbd-disk-unproven",
+    "A disk with SBD's header may be a copy, or belong to another cluster",
+    "If so, a node misses its message, or is reset by the other cluster",
+)
+CHANGE_UNSAFE = Gate(
+    "sbd-change-unsafe",
+    "SBD changes while a member is absent, or while the CIB cannot be changed",
+    "A node would count as fenced while it runs, or Pacemaker would not start",
+    "always",
+)
+GATES = (DISK_UNUSABLE, DISK_UNPROVEN, CHANGE_UNSAFE)
+
+
+@dataclass
+class SbdPlan:
+    """The part of SBD in a plan."""
+
+    #: whether corosync has to stop on all nodes
+    restarts_cluster: bool = False
+    #: the positions of the blank disks, which get their header before anything stops
+    blank_disks: list[int] = field(default_factory=list)
+    #: path on the coordinator -> uuid, for the cluster's own disks that get new timeouts while sbd is stopped
+    outdated_disks: dict[str, str] = field(default_factory=dict)
+    #: before the cluster stops, and before it starts
+    first_steps: list[Step] = field(default_factory=list)
+    last_steps: list[Step] = field(default_factory=list)
+    findings: list[Finding] = field(default_factory=list)
+
+
+def plan_sbd(cluster: PacemakerCluster, coordinator: str) -> SbdPlan:
+    """Return what the run does about SBD. Raises ValidationError if the hosts disagree."""
+    raise_errors(_check_agreement(cluster, coordinator))
+    changes = {host: validation["sbd"] for host, validation in cluster.validations.items()}
+    plan = SbdPlan()
+    _plan_disks(cluster, coordinator, plan)
+    plan.restarts_cluster = any(
+        (change["reasons"] or plan.outdated_disks or plan.blank_disks) and _stays_up(cluster, host)
+        for host, change in changes.items()
+    )
+    if withdrawn := changes[coordinator]["withdrawn_ids"]:
+        action = f"remove {', '.join(withdrawn)} from the CIB"
+        plan.first_steps.append(Step(coordinator, action, "no node may count as fenced by SBD while that changes"))
+    for host, change in changes.items():
+        if change["files_differ"] or (change["reasons"] and _stays_up(cluster, host)):
+            action = "set up sbd" if cluster.configs[host]["sbd"] else "disable sbd, and remove its settings"
+            plan.last_steps.append(Step(host, action, shorten_reasons(change["reasons"]) or "its files differ"))
+    plan.findings += _check_members(cluster, coordinator, plan)
+    return plan
+
+
+def _stays_up(cluster: PacemakerCluster, host: str) -> bool:
+    """Return whether corosync runs on a host, and does not stop there for another reason."""
+    return bool(cluster.states[host]["corosync"]["loaded"]) and cluster.configs[host]["change"]["action"] != "start"
+
+
+def _check_agreement(cluster: PacemakerCluster, coordinator: str) -> Iterator[str]:
+    descriptions = {}
+    for host, config in cluster.configs.items():
+        sbd = config["sbd"]
+        descriptions[host] = f"{len(sbd['devices'])} disks and {sbd['watchdog_timeout']} s" if sbd else "no SBD"
+    for host, description in descriptions.items():
+        if description != descriptions[coordinator]:
+            yield (
+                f"{host} has {description}, but {coordinator} has {descriptions[coordinator]}. All nodes need the same "
+                "pacemaker_sbd_enabled, SBD_WATCHDOG_TIMEOUT and number of pacemaker_sbd_devices"
+            )
+
+
+def _check_members(cluster: PacemakerCluster, coordinator: str, plan: SbdPlan) -> Iterator[Finding]:
+    change = cluster.validations[coordinator]["sbd"]
+    # A stopped node that has the right files only starts.
+    is_for_all = plan.blank_disks or plan.outdated_disks or (change["reasons"] and change["files_differ"])
+    for host in cluster.members:
+        if is_for_all and host not in cluster.configs:
+            text = f"{host} is absent, and would miss this change of SBD"
+            yield CHANGE_UNSAFE.refuse("", text, "Bring it back first, or remove it from the group", subject=host)
+    if change["withdrawn_ids"] and not cluster.states[coordinator]["running"]:
+        yield CHANGE_UNSAFE.refuse(
+            "",
+            f"{', '.join(change['withdrawn_ids'])} must leave the CIB before SBD changes, but Pacemaker is stopped",
+            "Start the cluster with the former variables first",
+        )
+
+
+def _plan_disks(cluster: PacemakerCluster, coordinator: str, plan: SbdPlan) -> None:
+    sbd = cluster.configs[coordinator]["sbd"]
+    if sbd is None:
+        return
+    timeout = sbd["watchdog_timeout"]
+    disks = {host: validation["sbd"]["disks"] for host, validation in cluster.validations.items()}
+    values = cluster.values[coordinator]
+    names = {name.lower() for name in (node["name"] for node in (*values["nodes"], *values["known_nodes"]))}
+    for position, views in enumerate(zip(*disks.values())):
+        by_host = dict(zip(disks, views))
+        disk = by_host[coordinator]
+        findings = list(check_disk(by_host, names, timeout))
+        plan.findings += findings
+        if any(finding.refusal == "always" for finding in findings):
+            continue
+        if disk["header"] is None:
+            plan.blank_disks.append(position)
+            plan.first_steps.append(Step(coordinator, f"write SBD's header on {disk['path']}", "the disk is blank"))
+        elif not _has_timeouts(disk["header"], timeout):
+            plan.outdated_disks[disk["path"]] = disk["header"]["uuid"]
+            plan.last_steps.append(Step(coordinator, f"renew SBD's header on {disk['path']}", "its timeouts change"))
+
+
+def _has_timeouts(header: Header, timeout: int) -> bool:
+    return (header["watchdog_timeout"], header["message_timeout"]) == (timeout, compute_message_timeout(timeout))
+
+
+def check_disk(views: Mapping[str, Disk], node_names: Collection[str], timeout: int) -> Iterator[Finding]:
+    """Yield why a disk must not be used. ``views``: host -> what it sees. ``node_names`` are in lower case."""
+    first = next(iter(views.values()))
+    header = first["header"]
+    path = first["path"]
+    places = ", ".join(f"{disk['path']} on {host}" for host, disk in views.items())
+    slots = {name.lower() for name in header["nodes"]} if header else set()
+    # A former member keeps its slot.
+    is_ours = any(disk["is_configured"] for disk in views.values()) and not (slots and slots.isdisjoint(node_names))
+    is_in_service = header is not None and is_ours and _has_timeouts(header, timeout)
+    serials = {disk["serial"] for disk in views.values()}
+    obstacles = {host: disk for host, disk in views.items() if disk["obstacle"] and not is_in_service}
+
+    def refuse(text: str, remedy: str, gate: Gate = DISK_UNUSABLE, host: str = "") -> Finding:
+        return gate.refuse(host, f"pacemaker_sbd_devices: {text}", remedy, subject=path)
+
+    if obstacles:
+        for host, disk in obstacles.items():
+            yield refuse(f"{disk['path']} {disk['obstacle']}", "Name a blank disk of at least 4 MiB", host=host)
+    elif len({disk["header"]["uuid"] if disk["header"] else "" for disk in views.values()}) > 1:
+        yield refuse(f"these are not the same disk: {places}", "Name the same disks in the same order")
+    elif header is None:
+        if len(views) > 1 and (len(serials) > 1 or "" in serials):
+            create = f"sbd -d {path} -1 {timeout} -4 {compute_message_timeout(timeout)} create"
+            remedy = f"Correct the paths. If you are sure, run '{create}' on {next(iter(views))}, and this again"
+            yield refuse(f"no common serial number shows that these are the same disk: {places}", remedy)
+    elif not is_ours and (others := sorted(slots.difference(node_names))):
+        yield refuse(f"{path} is the SBD disk of another cluster, with {', '.join(others)}", "Name a blank disk")
+    elif not is_ours and not _has_timeouts(header, timeout):
+        timeouts = f"{header['watchdog_timeout']} s and {header['message_timeout']} s"
+        remedy = f"Name a blank disk. Or set SBD_WATCHDOG_TIMEOUT: it is {timeout}, and a message takes twice as long"
+        yield refuse(f"{path} has a header that the role did not write, with timeouts of {timeouts}", remedy)
+    elif not is_ours and slots:
+        text = f"a cluster with the same node names has used {path}, and may still do so"
+        yield refuse(text, "Name a blank disk", DISK_UNPROVEN)
+    elif len(serials - {""}) > 1 and not all(disk["is_configured"] for disk in views.values()):
+        text = f"these have the same header but different serial numbers, so one may be a copy: {places}"
+        yield refuse(text, "Name a disk that all nodes share", DISK_UNPROVEN)

@@ -1,0 +1,61 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# sbd starts and stops with corosync. If its settings change, both are stopped now.
+# Pacemaker's unit requires that of sbd, so the CIB gets SBD only after sbd runs on all nodes.
+- name: Write the new timeouts on the disks of SBD
+  steadfast.ha.pacemaker_step:
+    step: write_sbd_disks
+    disks: "{{ __cluster_plan.details.sbd.outdated_disks }}"
+    watchdog_timeout: "{{ __cluster_files.config.sbd.watchdog_timeout }}"
+  when:
+    - __cluster_plan.details.sbd.outdated_disks | length > 0
+    - inventory_hostname == __pacemaker_coordinator
+
+- name: Switch SBD on
+  when: __cluster_files.validation.sbd.files_differ and __cluster_files.config.sbd is not none
+  block:
+    - name: Write the drop-in for the unit of sbd
+      steadfast.ha.node_files:
+        files:
+          - {path: ["{{ __cluster_files.config.sbd.drop_in.path | dirname }}"], state: directory}
+          - {path: ["{{ __cluster_files.config.sbd.drop_in.path }}"], content: "{{ __cluster_files.config.sbd.drop_in.content }}"}
+      # The plan has shown the diff.
+      diff: false
+
+    - name: Write the settings of sbd
+      ansible.builtin.copy:
+        dest: "{{ __cluster_files.config.sbd.file.path }}"
+        content: "{{ __cluster_files.config.sbd.file.content }}"
+        mode: "0644"
+        backup: "{{ __cluster_files.validation.sbd.is_foreign }}"
+      diff: false
+
+    - name: Let sbd start with corosync
+      ansible.builtin.systemd_service:
+        name: sbd.service
+        enabled: true
+        daemon_reload: true
+
+- name: Switch SBD off
+  when: __cluster_files.validation.sbd.files_differ and __cluster_files.config.sbd is none
+  block:
+    - name: Let corosync start without sbd
+      ansible.builtin.systemd_service:
+        name: sbd.service
+        enabled: false
+
+    # The settings go last: by them, the next run knows that this SBD is the role's.
+    - name: Remove the files of sbd
+      ansible.builtin.file:
+        path: "{{ item }}"
+        state: absent
+      loop:
+        - /etc/systemd/system/sbd.service.d/steadfast.conf
+        - "{{ __pacemaker_distribution.environment_file | dirname }}/sbd"
+      diff: false
+
+    - name: Reload systemd
+      ansible.builtin.systemd_service:
+        daemon_reload: true
