@@ -46,14 +46,10 @@
         name: sbd.service
         enabled: false
 
-    # The settings go last: by them, the next run knows that this SBD is the role's.
     - name: Remove the files of sbd
-      ansible.builtin.file:
-        path: "{{ item }}"
-        state: absent
-      loop:
-        - /etc/systemd/system/sbd.service.d/steadfast.conf
-        - "{{ __pacemaker_distribution.environment_file | dirname }}/sbd"
+      steadfast.ha.node_files:
+        files:
+          - {path: "{{ __cluster_files.validation.sbd.removed_paths }}", state: absent}
       diff: false
 
     - name: Reload systemd

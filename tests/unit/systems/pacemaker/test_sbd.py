@@ -133,7 +133,7 @@ def test_only_a_blank_shared_disk_or_our_own_is_ever_written() -> None:
         assert not header or "other" not in header["nodes"]
         if header is None or header["watchdog_timeout"] != 5:
             written += 1
-            assert not (first["obstacle"] or second["obstacle"])
+            assert first["obstacle"] == second["obstacle"] == ""
             assert first["is_configured"] or second["is_configured"] if header else first["serial"] == second["serial"]
             assert header or first["serial"]
     assert written
@@ -208,13 +208,8 @@ def test_a_change_restarts_the_cluster_between_the_two_changes_of_the_cib() -> N
     phases = [phase for phase, hosts in result.details["hosts"].items() if hosts]
     assert phases == ["sbd_prepare", "maintenance_on", "stop", "sbd", "start", "maintenance_off"]
     assert result.details["sbd"]["blank_disks"] == [0]
-    tasks = [name for name in list_tasks("pacemaker", result) if "SBD" in name or "CIB" in name or "Stop" in name]
-    assert tasks == [
-        "Prepare the disks and the CIB for the change of SBD",
-        "Stop corosync, write its files, or reload it",
-        "Switch SBD on or off, or change its settings",
-        "Push the CIB",
-    ]
+    order = ["sbd_prepare", "corosync", "sbd", "start", "cib"]
+    assert [name for name in list_tasks("pacemaker", result) if name in order] == order
 
 
 def test_a_node_that_joins_restarts_no_other() -> None:

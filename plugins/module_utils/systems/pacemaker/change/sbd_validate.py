@@ -25,7 +25,7 @@ IN_CONTAINER = (
 
 def make_no_change() -> SbdChange:
     """Return the change of a node on which SBD stays as it is."""
-    return SbdChange(reasons=[], files_differ=False, is_foreign=False, disks=[], withdrawn_ids=[])
+    return SbdChange(reasons=[], files_differ=False, removed_paths=[], is_foreign=False, disks=[], withdrawn_ids=[])
 
 
 def validate_sbd(run: Run, config: Config, validation: Validation) -> None:
@@ -37,7 +37,9 @@ def validate_sbd(run: Run, config: Config, validation: Validation) -> None:
         if state["is_managed"]:
             change["reasons"].append("SBD is switched off")
             change["files_differ"] = True
-            for path in (files.get_config_path(config["params"]), DROP_IN_PATH):
+            # The settings go last: by them, the next run knows that this SBD is the role's.
+            change["removed_paths"] = [DROP_IN_PATH, files.get_config_path(config["params"])]
+            for path in change["removed_paths"]:
                 validation["diffs"] += filter(None, [diff_texts(path, read_text(path), "")])
         return
     if devices.is_container(run):

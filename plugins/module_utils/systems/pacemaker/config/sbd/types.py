@@ -77,6 +77,8 @@ class SbdChange(TypedDict):
     reasons: list[str]
     #: whether a file has to be written or removed
     files_differ: bool
+    #: the files to remove, in their order
+    removed_paths: list[str]
     #: whether the present file is not the role's, and gets a dated copy
     is_foreign: bool
     #: the declared disks; none unless all could be read
