@@ -20,7 +20,7 @@ from module_utils.systems.pacemaker.config.cib.existing import read_properties
 from module_utils.systems.pacemaker.config.daemons import parse_environment
 from module_utils.systems.pacemaker.config.sbd import fencing
 from module_utils.systems.pacemaker.read import sbd_devices
-from pacemaker_simulator import Simulator
+from pacemaker_simulator import Machine, Simulator
 from pacemaker_variables import NOTHING_PENDING, make_run
 from role_tasks import list_tasks
 
@@ -224,3 +224,13 @@ def test_an_absent_member_would_count_as_fenced_without_sbd() -> None:
     simulator.machines[2].loaded = {}
     with pytest.raises(ValidationError, match="db3 is absent, and would miss this change of SBD"):
         plan(simulator, {"db1": SWITCH_ON, "db2": SWITCH_ON}, absent_members=["db3"])
+
+
+def test_new_nodes_must_not_take_the_quorum_from_nodes_with_the_watchdog_alone() -> None:
+    simulator = Simulator()
+    simulator.variables["sbd_enabled"] = True
+    simulator.machines += [Machine(f"db{n}", [f"10.0.0.{n}", f"10.0.1.{n}"]) for n in (4, 5, 6)]
+    with pytest.raises(ValidationError, match="SBD would reset them"):
+        simulator.plan({"sbd/is_running": True})
+    simulator.machines.pop()
+    assert simulator.plan({"sbd/is_running": True}).details["hosts"]["reload"]

@@ -11,7 +11,6 @@ from ....catalogue.rule import Gate
 from ....pipeline import endings
 from ....pipeline.planning import vips
 from ..read.replicas import NO_REPLICA_READY
-from .sbd_plan import GATES as SBD_GATES
 from .validate import STARTS_OUTSIDE_CLUSTER
 
 SET_HOST_NAME = ValueAdvice(
@@ -77,6 +76,23 @@ LAST_LINK_REMOVED = Gate(
 DLM_NEEDS_COROSYNC = Gate(
     "dlm-needs-corosync", "corosync would restart below DLM", "The nodes would be fenced", "always"
 )
+SBD_DISK_UNUSABLE = Gate(
+    "sbd-disk-unusable",
+    "A disk for SBD has other data, or is not the same on all nodes",
+    "Data would be lost, or a node would miss its message",
+    "always",
+)
+SBD_DISK_UNPROVEN = Gate(
+    "sbd-disk-unproven",
+    "A disk with SBD's header may be a copy, or belong to another cluster",
+    "If so, a node misses its message, or is reset by the other cluster",
+)
+SBD_CHANGE_UNSAFE = Gate(
+    "sbd-change-unsafe",
+    "A change is not safe with SBD, for example because a member is absent",
+    "A node would be reset, or count as fenced while it runs",
+    "always",
+)
 VERB_WITHOUT_QUORUM = Gate("verb-without-quorum", "The node has no quorum", "No resource can move", "always")
 NO_HAND_OVER = Gate(
     "no-hand-over",
@@ -103,7 +119,9 @@ GATES = (
     VERB_WITHOUT_QUORUM,
     NO_HAND_OVER,
     NO_REPLICA_READY,
-    *SBD_GATES,
+    SBD_DISK_UNUSABLE,
+    SBD_DISK_UNPROVEN,
+    SBD_CHANGE_UNSAFE,
     *endings.GATES,
     NEW_CHECK_FAILS,
     vips.VIP_IS_GATEWAY,

@@ -17,7 +17,7 @@ from ..read.cluster import describe_cluster
 from ..rules.node import KINDS
 from ..types import PacemakerCluster
 from .preconditions import ClusterChange, check_preconditions
-from .sbd_plan import plan_sbd
+from .sbd_plan import check_quorum_stays, plan_sbd
 
 
 class Phase(enum.Enum):
@@ -88,6 +88,7 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
 
     reload_hosts = [] if restarts_all else _select_reloading_hosts(change)
     loses_quorum = bool(reload_hosts) and not change.has_quorum(change.keys, change.list_node_ids(only_running=True))
+    require_acceptance(check_quorum_stays(change, restarts, loses_quorum=loses_quorum), cluster.request.acceptance)
     steps = [
         *(step for host in cluster.configs for step in _plan_node(cluster, host, restarts_all)),
         *((Phase.ROLLING, _describe_restart(cluster, host, services)) for host, services in restarts.items()),

@@ -14,25 +14,8 @@ from ....pipeline.plan import Step
 from ..config.sbd.fencing import compute_message_timeout
 from ..config.sbd.types import Disk, Header
 from ..types import PacemakerCluster
-
-DISK_UNUSABLE = Gate(
-    "sbd-disk-unusable",
-    "A disk for SBD has other data, or is not the same on all nodes",
-    "Data would be lost, or a node would miss its message",
-    "always",
-)
-DISK_UNPROVEN = Gate(
-    "sbd-disk-unproven",
-    "A disk with SBD's header may be a copy, or belong to another cluster",
-    "If so, a node misses its message, or is reset by the other cluster",
-)
-CHANGE_UNSAFE = Gate(
-    "sbd-change-unsafe",
-    "SBD changes while a member is absent, or while the CIB cannot be changed",
-    "A node would count as fenced while it runs, or Pacemaker would not start",
-    "always",
-)
-GATES = (DISK_UNUSABLE, DISK_UNPROVEN, CHANGE_UNSAFE)
+from . import gates
+from .preconditions import ClusterChange
 
 
 @dataclass
@@ -97,13 +80,38 @@ def _check_members(cluster: PacemakerCluster, coordinator: str, plan: SbdPlan) -
     for host in cluster.members:
         if is_for_all and host not in cluster.configs:
             text = f"{host} is absent, and would miss this change of SBD"
-            yield CHANGE_UNSAFE.refuse("", text, "Bring it back first, or remove it from the group", subject=host)
+            yield gates.SBD_CHANGE_UNSAFE.refuse(
+                "", text, "Bring it back first, or remove it from the group", subject=host
+            )
     if change["withdrawn_ids"] and not cluster.states[coordinator]["running"]:
-        yield CHANGE_UNSAFE.refuse(
+        yield gates.SBD_CHANGE_UNSAFE.refuse(
             "",
             f"{', '.join(change['withdrawn_ids'])} must leave the CIB before SBD changes, but Pacemaker is stopped",
             "Start the cluster with the former variables first",
         )
+
+
+def check_quorum_stays(
+    change: ClusterChange, restarts: Mapping[str, list[str]], *, loses_quorum: bool
+) -> list[Finding]:
+    """Refuse a change that takes the quorum from running nodes for a moment. With the watchdog alone, they are reset.
+
+    ``restarts``: host -> the services that restart in its turn. ``loses_quorum``: by a reload.
+    """
+    sbd = change.config["sbd"]
+    if not sbd or sbd["devices"] or not change.config["sbd_state"]["is_running"]:
+        return []
+    findings = []
+    if loses_quorum:
+        text = "The running nodes would have no quorum until the new ones have joined, and SBD would reset them"
+        findings.append(gates.SBD_CHANGE_UNSAFE.refuse("", text, "Add fewer nodes at a time"))
+    node_ids = change.list_node_ids()
+    for host, services in restarts.items():
+        others = set(node_ids) - {change.cluster.configs[host]["change"]["node_id"]}
+        if "corosync" in services and others and not change.has_quorum(change.keys, others):
+            text = f"The other nodes have no quorum while {host} restarts, and SBD would reset them"
+            findings.append(gates.SBD_CHANGE_UNSAFE.refuse("", text, "Add a vote or a disk first", subject=host))
+    return findings
 
 
 def _plan_disks(cluster: PacemakerCluster, coordinator: str, plan: SbdPlan) -> None:
@@ -146,7 +154,7 @@ def check_disk(views: Mapping[str, Disk], node_names: Collection[str], timeout: 
     serials = {disk["serial"] for disk in views.values()}
     obstacles = {host: disk for host, disk in views.items() if disk["obstacle"] and not is_in_service}
 
-    def refuse(text: str, remedy: str, gate: Gate = DISK_UNUSABLE, host: str = "") -> Finding:
+    def refuse(text: str, remedy: str, gate: Gate = gates.SBD_DISK_UNUSABLE, host: str = "") -> Finding:
         return gate.refuse(host, f"pacemaker_sbd_devices: {text}", remedy, subject=path)
 
     if obstacles:
@@ -167,7 +175,7 @@ def check_disk(views: Mapping[str, Disk], node_names: Collection[str], timeout: 
         yield refuse(f"{path} has a header that the role did not write, with timeouts of {timeouts}", remedy)
     elif not is_ours and slots:
         text = f"a cluster with the same node names has used {path}, and may still do so"
-        yield refuse(text, "Name a blank disk", DISK_UNPROVEN)
+        yield refuse(text, "Name a blank disk", gates.SBD_DISK_UNPROVEN)
     elif len(serials - {""}) > 1 and not all(disk["is_configured"] for disk in views.values()):
         text = f"these have the same header but different serial numbers, so one may be a copy: {places}"
-        yield refuse(text, "Name a disk that all nodes share", DISK_UNPROVEN)
+        yield refuse(text, "Name a disk that all nodes share", gates.SBD_DISK_UNPROVEN)
