@@ -151,6 +151,7 @@ def test_no_variable_brings_a_line_of_its_own_into_a_file() -> None:
         ({"services": {"ngnix": "started"}}, {"missing_packages": []}, "there is no ngnix.service"),
         ({"sysctl": {"vm.typo": 1}}, {}, "has no vm.typo"),
         ({"watchdog_module": "dog"}, {}, "no module dog"),
+        ({"watchdog_blocked_modules": ["iTCO_wdt"]}, {}, "name another driver"),
         ({"selinux_booleans": {"typo": True}}, {}, "no boolean typo"),
         (SHARED_DISK, {"disks": {"36b": DISK}}, "did you mean '36b'"),
         (SHARED_DISK, {"disks": {"36a": {**DISK, "content": "gfs2 other:web"}}}, "another cluster may use it"),

@@ -130,6 +130,7 @@ WITHOUT_CASE = {
     **dict.fromkeys(("config_dir", "cib_dir"), "a test below"),
     **dict.fromkeys(("operation_timeout", "settle_timeout"), "only how long a run waits"),
     **dict.fromkeys(("manage_time_sync", "manage_selinux"), "planned by the role node"),
+    **dict.fromkeys(("sbd_enabled", "sbd_devices", "sbd_watchdog", "sbd_options", "sbd_template"), "test_sbd.py"),
     "user_group": "only the owner of a CIB that the role rewrites on a stopped node",
     "qnetd_packages": "only installed on the third host",
     "qnetd_service_name": "only the unit that is started on the third host",
