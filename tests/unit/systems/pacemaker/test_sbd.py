@@ -47,7 +47,7 @@ def test_hosts_with_other_paths_have_the_same_fence_device() -> None:
     settings = parse_environment(second["sbd"]["file"]["text"])
     assert (settings["SBD_DEVICE"], settings["SBD_OPTS"]) == ("/dev/b", "-n node2 -v")
     assert second["sbd"]["watchdog"] == "/dev/watchdog1"
-    assert "ln -sfn /dev/b /dev/steadfast-sbd-1" in second["sbd"]["drop_in"]["text"]
+    assert "ln -sfnr /dev/b /dev/steadfast-sbd-1" in second["sbd"]["drop_in"]["text"]
     assert "TimeoutStartSec=191" in second["sbd"]["drop_in"]["text"]
 
 
