@@ -63,6 +63,7 @@ def check_only_a_fenced_node_is_reset(guest: Guest) -> None:
     guest.run("sync; systemd-run --on-active=2 stonith_admin --reboot guest")
     guest.wait_for(f"! grep {boot_id} /proc/sys/kernel/random/boot_id")
     guest.wait_for(f"systemctl is-active sbd && {HAS_VIP}")
+    guest.wait_for("crm_mon -1 | grep 'stonith:.*Started'")
 
 
 def test_a_container_is_refused_before_anything_is_installed(guest: Guest) -> None:
