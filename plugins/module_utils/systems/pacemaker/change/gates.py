@@ -78,6 +78,23 @@ LAST_LINK_REMOVED = Gate(
 DLM_NEEDS_COROSYNC = Gate(
     "dlm-needs-corosync", "corosync would restart below DLM", "The nodes would be fenced", "always"
 )
+SBD_DISK_UNUSABLE = Gate(
+    "sbd-disk-unusable",
+    "A disk for SBD has other data, or is not the same on all nodes",
+    "Data would be lost, or a node would miss its message",
+    "always",
+)
+SBD_DISK_UNPROVEN = Gate(
+    "sbd-disk-unproven",
+    "A disk with SBD's header may be a copy, or belong to another cluster",
+    "If so, a node misses its message, or is reset by the other cluster",
+)
+SBD_CHANGE_UNSAFE = Gate(
+    "sbd-change-unsafe",
+    "A change is not safe with SBD, for example because a member is absent",
+    "A node would be reset, or count as fenced while it runs",
+    "always",
+)
 VERB_WITHOUT_QUORUM = Gate("verb-without-quorum", "The node has no quorum", "No resource can move", "always")
 NO_HAND_OVER = Gate(
     "no-hand-over",
@@ -104,6 +121,9 @@ GATES = (
     VERB_WITHOUT_QUORUM,
     NO_HAND_OVER,
     NO_REPLICA_READY,
+    SBD_DISK_UNUSABLE,
+    SBD_DISK_UNPROVEN,
+    SBD_CHANGE_UNSAFE,
     *endings.GATES,
     NEW_CHECK_FAILS,
     MISSPELT_OPTION,

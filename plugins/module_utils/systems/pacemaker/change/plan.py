@@ -21,6 +21,7 @@ from ..read.cluster import describe_cluster
 from ..rules.node import KINDS
 from ..types import PacemakerCluster
 from .preconditions import ClusterChange, check_preconditions
+from .sbd_plan import check_quorum_stays, plan_sbd
 
 
 class Phase(enum.Enum):
@@ -29,12 +30,14 @@ class Phase(enum.Enum):
     PREPARE = "prepare"
     KEYS = "keys"
     CERTIFICATE = "certificate"
+    SBD_PREPARE = "sbd_prepare"
     REMOVE = "remove"
     RESET = "reset"
     MAINTENANCE_ON = "maintenance_on"
     STOP = "stop"
     WRITE = "write"
     RELOAD = "reload"
+    SBD = "sbd"
     START = "start"
     ROLLING = "rolling"
     MAINTENANCE_OFF = "maintenance_off"
@@ -52,6 +55,13 @@ class Expected(TypedDict):
     tolerates: list[str]
 
 
+class SbdDetails(TypedDict):
+    """See ``SbdPlan``."""
+
+    blank_disks: list[int]
+    outdated_disks: dict[str, str]
+
+
 class Details(TypedDict):
     """The part of the plan that the role's task files read."""
 
@@ -61,12 +71,15 @@ class Details(TypedDict):
     joined: Expected
     waits_for_join: bool
     pushes_cib: bool
+    sbd: SbdDetails
 
 
 def plan_change(cluster: PacemakerCluster) -> Plan:
     """Return what the run does. Raises ValidationError with every precondition that fails."""
     coordinator = next(iter(cluster.values.values()))["coordinator"]
     restarts_all = any(config["change"]["action"] == "restart" for config in cluster.configs.values())
+    sbd = plan_sbd(cluster, coordinator)
+    restarts_all = restarts_all or sbd.restarts_cluster
     restarts = _plan_rolling_restarts(cluster, restarts_all)
     restarts_corosync = restarts_all or any("corosync" in names for names in restarts.values())
     change = ClusterChange(cluster, coordinator, restarts_corosync, restarts_all or _is_cold_start(cluster, restarts))
@@ -77,6 +90,7 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
     )
     config = change.config
     findings = [
+        *sbd.findings,
         *new_addresses,
         *find_near_misses(config["configuration"], parse_template(config["cib_xml"])),
         *refuse_replaced_keys(cluster),
@@ -85,9 +99,12 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
 
     reload_hosts = [] if restarts_all else _select_reloading_hosts(change)
     loses_quorum = bool(reload_hosts) and not change.has_quorum(change.keys, change.list_node_ids(only_running=True))
+    require_acceptance(check_quorum_stays(change, restarts, loses_quorum=loses_quorum), cluster.request.acceptance)
     steps = [
         *(step for host in cluster.configs for step in _plan_node(cluster, host, restarts_all)),
         *((Phase.ROLLING, _describe_restart(cluster, host, services)) for host, services in restarts.items()),
+        *((Phase.SBD_PREPARE, step) for step in sbd.first_steps),
+        *((Phase.SBD, step) for step in sbd.last_steps),
         *_plan_node_removals(change),
         *((Phase.RELOAD, Step(host, "reload corosync on all nodes", "corosync.conf changes")) for host in reload_hosts),
         *_plan_maintenance(change, is_needed=restarts_all or bool(restarts) or loses_quorum),
@@ -116,6 +133,7 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
             joined=joined,
             waits_for_join=waits_for_join,
             pushes_cib=pushes_cib,
+            sbd=SbdDetails(blank_disks=sbd.blank_disks, outdated_disks=sbd.outdated_disks),
         ),
         expected={host: {"expected_nodes": joined["expected_nodes"]} for host in cluster.configs if has_stopped_node},
         findings=findings,

@@ -6,14 +6,18 @@ from __future__ import annotations
 
 import fnmatch
 from collections.abc import Sequence
+from typing import Optional
 
 from ....host.availability import PackageRequest, build_request
 from ..types import Config, Params, Validation
 from .cib.types import GroupAgents
 from .distribution import Packages
+from .sbd.types import PACKAGE, SbdConfig
 
 
-def choose_packages(params: Params, template_agents: Sequence[str], *, has_qdevice: bool) -> Packages:
+def choose_packages(
+    params: Params, template_agents: Sequence[str], *, has_qdevice: bool, sbd: Optional[SbdConfig] = None
+) -> Packages:
     """Return the packages of the variables, or else those of the distribution."""
     distribution = params["distribution"]
     cluster = list(distribution["packages"])
@@ -21,8 +25,11 @@ def choose_packages(params: Params, template_agents: Sequence[str], *, has_qdevi
         cluster += distribution["pcs_packages"]
     if has_qdevice:
         cluster += distribution["qdevice_packages"]
+    requested = list(params["agent_packages"] or distribution["agent_packages"])
+    if sbd:
+        requested += [PACKAGE, "fence-agents-sbd"] if sbd["devices"] else [PACKAGE]
     agents = []
-    for name in params["agent_packages"] or distribution["agent_packages"]:
+    for name in requested:
         aliases = distribution["agent_aliases"].items()
         matches = [names for pattern, names in aliases if fnmatch.fnmatch(name, pattern) and name not in names]
         agents += matches[0] if matches else [name]

@@ -46,6 +46,8 @@ from .layout import (
     list_guard_drop_ins,
 )
 from .packages import choose_packages
+from .sbd.fencing import DISK_DEVICE, WATCHDOG_DEVICE, add_sbd_fencing
+from .sbd.settings import render_sbd
 
 COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
 #: becomes a marked block in the distribution's file: its text, without the header
@@ -82,7 +84,9 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
     state = host.state
     cib_xml = render(CIB_XML, NoValues(), "cib.xml")
     template = parse_template(cib_xml)
-    configuration = _adapt_fencing(host, keys, template)
+    sbd = render_sbd(params, keys, render) if params["sbd_enabled"] else None
+    configuration = add_sbd_fencing(params["configuration"], sbd) if sbd else params["configuration"]
+    configuration = _adapt_fencing(host, configuration, keys, template)
     online_ids = {
         node_id
         for node_id, node in index_nodes(state["corosync"]["loaded"]).items()
@@ -98,10 +102,12 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
     change = _derive_change(host, keys, corosync_conf["content"])
     return Config(
         corosync_conf=corosync_conf,
-        packages=choose_packages(params, template.list_agent_names(), has_qdevice=has_device(keys)),
+        packages=choose_packages(params, template.list_agent_names(), has_qdevice=has_device(keys), sbd=sbd),
         environment=environment,
         agents=_list_agent_files(params["layout"]["cib_dir"]),
         drop_ins=drop_ins,
+        sbd=sbd,
+        sbd_state=state["sbd"],
         configuration=configuration,
         cib_xml=cib_xml,
         keys=select_needed_keys(values["keys"], configuration, template),
@@ -136,12 +142,13 @@ def _list_agent_files(cib_dir: str) -> list[FileEntry]:
     ]
 
 
-def _adapt_fencing(host: PacemakerHost, keys: Keys, template: CibTemplate) -> Configuration:
+def _adapt_fencing(
+    host: PacemakerHost, configuration: Configuration, keys: Keys, template: CibTemplate
+) -> Configuration:
     """Return the CIB variables with the fence delay and link fencing that fit this corosync.conf.
 
     Only in a pair whose halves both fence does it matter which one is faster.
     """
-    configuration = host.params["configuration"]
     nodes = index_nodes(keys).values()
     properties = {**read_properties(template.cib), **configuration["properties"]}
     if not do_both_halves_fence(keys, str(properties.get("no-quorum-policy"))):
@@ -149,6 +156,9 @@ def _adapt_fencing(host: PacemakerHost, keys: Keys, template: CibTemplate) -> Co
     links = [address for node in nodes if node.name == host.params["node_name"] for address in node.addresses.values()]
     if len(links) == 1 and can_fence_without_link(configuration["fence_devices"], links[0], host.state["interfaces"]):
         remaining_ids = [] if host.params["scope"] == "full" else host.state["cib"]["fencing_ids"]
+        if host.state["sbd"]["is_managed"]:
+            # These are declared, or leave with SBD.
+            remaining_ids = [name for name in remaining_ids if name not in (DISK_DEVICE, WATCHDOG_DEVICE)]
         return add_link_fencing(
             configuration, [node.name for node in nodes], [*remaining_ids, *list_fencing_ids(template.cib)]
         )
