@@ -59,7 +59,7 @@ def describe_footprint(_variables: object, params: Params, config: Optional[Conf
         # No Pacemaker may see that a node is lost.
         last_units=[*(services[name] for name in ("qdevice", "corosync", "pcsd")), "pcsd-ruby.service"],
         # logd is of cluster-glue. sbd stops with corosync, and must never be killed: that resets the node.
-        package_units=["logd.service", *([SBD_UNIT] if params["sbd_enabled"] else [])],
+        package_units=["logd.service", *([SBD_UNIT, "sbd_remote.service"] if params["sbd_enabled"] else [])],
         # of the fence agent for multipath
         idle_units=["multipathd*"],
         addresses=[address for address in params["expected_resources"].values() if address],
