@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 from module_utils.systems.pacemaker.config.corosync.parser import parse_config
+from module_utils.systems.pacemaker.config.daemons import parse_environment
 from pacemaker_variables import make_run
 
 TIMERS = {
@@ -57,3 +58,22 @@ def test_corosync(
 def test_more_packages() -> None:
     config = make_run(agent_packages=["resource-agents", "lvm2"]).check().configs["node1"]
     assert "lvm2" in config["packages"]["agents"]
+
+
+def test_sbd_with_a_tie_breaker() -> None:
+    config = make_run(2, sbd_enabled=True, quorum={"auto_tie_breaker": True}).check().configs["node1"]
+    assert parse_config(config["corosync_conf"]["text"]).keys["quorum.auto_tie_breaker"] == "1"
+
+
+def test_sbd_with_all_options_for_each_node() -> None:
+    options = {
+        "SBD_DELAY_START": 101,
+        "SBD_STARTMODE": "clean",
+        "SBD_TIMEOUT_ACTION": "reboot,flush",
+        "SBD_WATCHDOG_TIMEOUT": 10,
+    }
+    by_host = {f"node{n}": {"sbd_devices": [f"/dev/loop{n}"], "sbd_watchdog": f"/dev/watchdog{n}"} for n in (1, 2)}
+    config = make_run(2, by_host, sbd_enabled=True, sbd_options=options).check().configs["node2"]
+    expected = {**options, "SBD_DEVICE": "/dev/loop2", "SBD_WATCHDOG_DEV": "/dev/watchdog2"}
+    settings = parse_environment(config["sbd"]["file"]["text"])
+    assert {name: str(value) for name, value in expected.items()}.items() <= settings.items()
