@@ -82,6 +82,8 @@ def describe_footprint(_variables: object, params: Params, config: Optional[Conf
         ],
         package_paths=[
             "/var/lib/heartbeat/log_daemon",
+            # the copy of the package's own settings
+            *([f"{sbd_files.get_config_path(params)}.*~"] if params["sbd_enabled"] else []),
             f"{layout['config_dir']}/*.2???????T??????",
             *(f"/var/{kind}/{name}" for kind in ("lib", "log") for name in ("corosync", "pacemaker", "pcsd")),
         ],
