@@ -79,8 +79,9 @@ def example(request: pytest.FixtureRequest) -> Iterator[Example]:
     machines = Example(system, STAND_INS[release].directory, variables, release)
     try:
         machines.boot()
-        for node in machines.nodes if release == UBUNTU else ():
-            run(machines, node, "ufw allow 22/tcp && ufw --force enable")
+        if release == UBUNTU:
+            for node in machines.nodes:
+                run(machines, node, "ufw allow 22/tcp && ufw --force enable")
         yield machines
     finally:
         if not os.environ.get("STEADFAST_KEEP"):

@@ -14,7 +14,7 @@
 - name: Restart those units of the clusters that use a replaced library, if needrestart is installed
   ansible.builtin.command:
     argv: [needrestart, -l, -r, a]
-    removes: /etc/needrestart/conf.d/steadfast.conf
+    removes: "{{ __maintain_needrestart_file }}"
   environment:
     STEADFAST_IS_DRAINED: "1"
     DEBIAN_FRONTEND: noninteractive
