@@ -33,6 +33,8 @@ echo 'runner ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/runner
 CHECK_OUT = (
     "rm -rf origin.git && git clone --quiet --bare /checkout origin.git && git clone --quiet origin.git steadfast.ha"
 )
+#: The first process has to wait for all orphans.
+REAP = "sleep 4h & wait"
 #: How this machine reaches packages
 PASSED_ON = ("PIP_INDEX_URL", "PIP_CERT", "SSL_CERT_FILE", "http_proxy", "https_proxy", "no_proxy")
 
@@ -63,7 +65,7 @@ def runner() -> Iterator[Runner]:
     # In place of the step setup-python.
     python = Path(newest, "bin/python").resolve().parents[1]
     # Without its init: that would take over the interfaces of this machine.
-    options = ["--name", machine.container, "--privileged", "--network=host", "--entrypoint=sleep", "--init"]
+    options = ["--name", machine.container, "--privileged", "--network=host", "--entrypoint=bash"]
     volumes = (
         f"{ROOT}/.git:/checkout:ro",
         "/etc/ssl/certs/ca-certificates.crt:/certificates:ro",
@@ -71,7 +73,7 @@ def runner() -> Iterator[Runner]:
         "/var/lib/containers",
     )
     options += [*engine.list_limits(), *(f"--volume={volume}" for volume in volumes)]
-    engine.call("run", "--detach", *options, stand_ins.ensure_image(engine, "ubuntu-stand-in"), "infinity")
+    engine.call("run", "--detach", *options, stand_ins.ensure_image(engine, "ubuntu-stand-in"), "-c", REAP)
     try:
         machine.run(PREPARE, user="root")
         machine.run("cp /certificates /usr/local/share/ca-certificates/host.crt; update-ca-certificates", user="root")
