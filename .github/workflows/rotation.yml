@@ -44,6 +44,8 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
+          # The upgrades build the last release.
+          fetch-depth: 0
           persist-credentials: false
 
       - uses: actions/setup-python@v5
