@@ -128,6 +128,9 @@ def build_artefact() -> Path:
 def install_artefact(artefact: Path) -> Path:
     """Install the artefact into an empty collections path, as a user would, and return the installed directory."""
     shutil.rmtree(COLLECTIONS, ignore_errors=True)
+    if COLLECTIONS.exists():
+        # A stage with sudo has left compiled files of root. They go with `make clean`.
+        COLLECTIONS.rename(COLLECTIONS.with_name(f"collections-of-root-{time.time_ns()}"))
     COLLECTIONS.mkdir(parents=True)
     run_galaxy("install", "--offline", "--force", "--collections-path", COLLECTIONS, artefact)
     return COLLECTIONS / "ansible_collections" / "steadfast" / "ha"

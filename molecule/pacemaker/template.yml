@@ -38,6 +38,13 @@
       loop: ["//nvpair[@name='owner']", "//rsc_ticket", "//bundle", "//op_defaults//rule"]
       changed_when: false
 
+    - name: Grant the ticket as the warning says, and wait for its resource
+      ansible.builtin.shell: crm_ticket --ticket north --grant --force && crm_resource --wait && crm_resource --resource export --locate
+      register: template_ticket
+      changed_when: true
+      failed_when: "'is running on' not in template_ticket.stdout"
+      when: inventory_hostname == ansible_play_hosts[0]
+
 - name: Remove the objects of the template
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars:

@@ -54,7 +54,10 @@ class Runner:
     def run_job(self, workflow: str, job: str, directory: str = "steadfast.ha", **variables: str) -> None:
         for step in yaml.safe_load((ROOT / workflow).read_text(encoding="utf-8"))["jobs"][job]["steps"]:
             if "run" in step and not step["run"].startswith("docker pull"):
-                print(self.run(step["run"], directory, **variables)[-1500:])
+                try:
+                    self.run(step["run"], directory, **variables)
+                finally:
+                    print(self.run("tail --lines=150 steadfast.ha/build/log/stage-*; true"))
 
 
 @pytest.fixture(scope="module")

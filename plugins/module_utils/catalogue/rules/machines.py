@@ -18,7 +18,7 @@ from ..remedy import ValueAdvice
 from ..rule import Rule
 
 _STAGGER_UPDATES = ValueAdvice(
-    "Give each member its own hour: run the role node with node_stagger_updates: true",
+    "Give each member its own hour: run the playbook of its system, or the role node, with node_stagger_updates: true",
     "node_stagger_updates",
     value=True,
     instead="Run the role node, which applies it. If this stays, check node_update_hour",

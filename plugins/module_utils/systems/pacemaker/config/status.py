@@ -132,6 +132,8 @@ class CibSummary(TypedDict):
     stops_all: bool
     #: the resources with a monitor that is disabled
     paused_monitors: list[str]
+    #: resource -> a ticket that it needs, and that this site does not have
+    missing_tickets: dict[str, str]
     promotion_scores: Scores
     #: whether a resource has the agent pgsqlms
     has_paf: bool

@@ -10,7 +10,7 @@ from typing import Optional
 from xml.etree.ElementTree import Element
 
 from ..config.cib.describe import format_configuration
-from ..config.cib.elements import get_id, is_move_constraint, make_empty_cib, read_pairs
+from ..config.cib.elements import find_dependencies, get_id, is_move_constraint, make_empty_cib, read_pairs
 from ..config.cib.existing import (
     is_in_run_maintenance,
     list_fencing_ids,
@@ -53,6 +53,7 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
             for primitive in cib.findall("configuration/resources//primitive")
             if any(parse_boolean(op.get("enabled")) is False for op in primitive.findall("*/op[@name='monitor']"))
         ],
+        missing_tickets=find_missing_tickets(cib),
         promotion_scores=read_promotion_scores(cib),
         has_paf=bool(cib.findall(f"configuration/resources//primitive[@type='{PAF}']")),
         uses_remote_key=uses_remote_key(cib),
@@ -60,6 +61,20 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
         fail_counts=_list_fail_counts(cib),
         in_run_maintenance=is_in_run_maintenance(cib),
     )
+
+
+def find_missing_tickets(cib: Element) -> dict[str, str]:
+    """Return resource -> a ticket that it needs to run, and that is not granted. A group stands for its members."""
+    granted = {get_id(ticket) for ticket in cib.findall("status/tickets/*") if parse_boolean(ticket.get("granted"))}
+    resources = {get_id(element): element for element in cib.findall("configuration/resources//*")}
+    missing = {}
+    for constraint in cib.findall("configuration/constraints/rsc_ticket"):
+        ticket = constraint.get("ticket", "")
+        # With a role, only the promotion waits.
+        if ticket not in granted and constraint.get("rsc-role", "Started") == "Started":
+            for name in find_dependencies(constraint).intersection(resources):
+                missing.update(dict.fromkeys([name, *map(get_id, resources[name].iter("primitive"))], ticket))
+    return missing
 
 
 def read_timers(cib: Element) -> dict[str, float]:

@@ -29,6 +29,7 @@ def _find_broken_resources(state: State) -> Iterator[Finding]:
         if resource["orphaned"]:
             conditions.append("runs and is no longer configured")
         may_be_stopped = resource["target_role"] == "Stopped" or state["maintenance_mode"] or not resource["managed"]
+        may_be_stopped = may_be_stopped or name in state["cib"]["missing_tickets"]
         if not resource["active"] and not may_be_stopped and not is_device:
             conditions.append(f"runs nowhere{_explain_stopped_resource(state, name, resource['parent'])}")
         if len(resource["nodes"]) > 1 and not resource["cloned"] and not resource["failed"]:
@@ -179,6 +180,15 @@ def _find_stopped_resources(state: State) -> Iterator[Finding]:
     for name, resource in state["resources"].items():
         if resource["target_role"] == "Stopped" and not resource["active"] and name not in state["fencing"]["devices"]:
             yield Finding("", f"{name} is stopped (target-role), and serves no clients", subject=name, is_intended=True)
+        elif not resource["active"] and (ticket := state["cib"]["missing_tickets"].get(name)):
+            yield Finding(
+                "",
+                f"{name} waits for the ticket {ticket}, and serves no clients",
+                subject=name,
+                is_intended=True,
+                remedy="Grant it by booth. Without booth, first make sure that no other site has it",
+                command=f"crm_ticket --ticket {shlex.quote(ticket)} --grant --force",
+            )
 
 
 def _find_paused_monitors(state: State) -> Iterator[Finding]:

@@ -46,3 +46,12 @@ def test_a_near_miss_is_refused_until_it_is_accepted(variables: dict[str, Any], 
         cluster.plan()
     cluster.request = Request(acceptance=Acceptance([f"misspelt-option:{name}"]))
     cluster.plan()
+
+
+@pytest.mark.parametrize("name", ["stonith_enabled", "no_quorum_policy"])
+def test_a_name_that_the_schema_forbids_is_named_before_crm_verify_sees_it(name: str) -> None:
+    cluster = Simulator(1)
+    cluster.variables.update(properties={name: "false"})
+    cluster.request = Request(acceptance=Acceptance([f"misspelt-option:{name}"]))
+    with pytest.raises(ValidationError, match=f"pacemaker_properties: unknown option '{name}'"):
+        cluster.plan()

@@ -18,6 +18,7 @@ from module_utils.systems.pacemaker.config.cib.elements import ensure_section, t
 from module_utils.systems.pacemaker.config.cib.merge import Scope
 from module_utils.systems.pacemaker.config.cib.setup import Setup
 from module_utils.systems.pacemaker.config.cib.template import describe_xml
+from module_utils.systems.pacemaker.read.summary import find_missing_tickets
 from pacemaker_variables import convert_configuration, make_run
 
 EVERY_SECTION = (Path(__file__).parent / "every_section.xml").read_text(encoding="utf-8")
@@ -163,3 +164,11 @@ def test_the_role_renders_it_and_installs_what_its_agents_need(tmp_path: Path) -
     (tmp_path / "my.xml.j2").write_text(wrap("tags", '<tag id="{{ pacemaker_node_name }}"/>'))
     with pytest.raises(ValidationError, match=r"cib.xml:3 \(rendered from my.xml.j2\): differs from the file of node1"):
         make_run(playbook_dir=tmp_path, cib_template="my.xml.j2").check()
+
+
+@pytest.mark.parametrize(("granted", "missing"), [("false", {"web": "berlin", "vip": "berlin"}), ("true", {})])
+def test_the_members_of_a_group_wait_for_its_ticket(granted: str, missing: dict[str, str]) -> None:
+    cib = f"""<cib><configuration><resources><group id="web"><primitive id="vip"/></group><primitive id="a"/></resources>
+        <constraints><rsc_ticket id="t" rsc="web" ticket="berlin"/></constraints></configuration>
+        <status><tickets><ticket_state id="berlin" granted="{granted}"/></tickets></status></cib>"""
+    assert find_missing_tickets(fromstring(cib)) == missing

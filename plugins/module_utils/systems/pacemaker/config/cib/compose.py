@@ -20,7 +20,7 @@ from .existing import ExistingObjects
 from .group_agents import add_group_agents, find_unused_agents
 from .link_monitors import add_link_monitors, find_unused_monitors
 from .resources import AgentInputs, build_resources
-from .schema import FENCING_SWITCHES, READ_ONLY_PROPERTIES
+from .schema import FENCING_SWITCHES, PROPERTIES, READ_ONLY_PROPERTIES
 from .template import CibTemplate, parse_template
 from .types import Configuration, Pairs, Secrets
 
@@ -220,6 +220,9 @@ def _convert_properties(variable: str, properties: Optional[Pairs]) -> dict[str,
             raise ValidationError(
                 f"{variable}.{name}: is set by the role. Remove it. To disable fencing, see pacemaker_without_fencing"
             )
+        # Pacemaker's schema refuses these, so they cannot be names of the user's.
+        if (correct := str(name).replace("_", "-")) != name and correct in {*PROPERTIES, *FENCING_SWITCHES}:
+            raise ValidationError(f"{variable}: unknown option {name!r}; Pacemaker's is {correct!r}")
         if name in READ_ONLY_PROPERTIES:
             raise ValidationError(f"{variable}.{name}: is set by the cluster. Remove it")
     return convert_pairs(variable, properties)
