@@ -134,3 +134,9 @@ def differences(predicted: tuple[Play, ...], actual: tuple[Play, ...]) -> list[s
             continue
         messages.append(f"{host}: {task!r} changes {times[1]} time(s), check mode predicted {times[0]}")
     return messages
+
+
+def get_verdict_at_own_address(run: dict[str, Any]) -> str:
+    """Return the verdict of a drill without the services at other VIPs, which its probes do not ask."""
+    results = {row["result"] for row in run["verdicts"] if "it is at another address" not in row["reason"]}
+    return next((name for name in ("fail", "inconclusive", "untested", "pass") if name in results), "measured")

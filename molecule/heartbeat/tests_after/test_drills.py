@@ -7,7 +7,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING
 
-from steadfast_runs import Drills
+from steadfast_runs import Drills, get_verdict_at_own_address
 
 if TYPE_CHECKING:
     from testinfra.host import Host
@@ -17,7 +17,7 @@ TOLERANCE = 3
 
 
 def test_every_kind_of_failure_was_measured(drills: Drills) -> None:
-    assert {(run["fault"]["kind"], run["verdict"]) for run in drills.values()} == {
+    assert {(run["fault"]["kind"], get_verdict_at_own_address(run)) for run in drills.values()} == {
         ("config_change", "pass"),
         ("service_stop", "pass"),
         ("service_start", "pass"),

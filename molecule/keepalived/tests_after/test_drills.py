@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from steadfast_runs import Drills, get_measure
+from steadfast_runs import Drills, get_measure, get_verdict_at_own_address
 
 FAULTS = {
     "A change of the configuration, by reload": "config_change",
@@ -17,7 +17,7 @@ FAULTS = {
 
 
 def test_every_kind_of_failure_was_measured(drills: Drills) -> None:
-    assert {run["verdict"] for run in drills.values()} == {"pass"}
+    assert {get_verdict_at_own_address(run) for run in drills.values()} == {"pass"}
     assert {title: run["fault"]["kind"] for title, run in drills.items()} == FAULTS
 
 

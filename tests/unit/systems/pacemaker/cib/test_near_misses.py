@@ -10,6 +10,8 @@ import pytest
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import Request
+from module_utils.systems.pacemaker.config.cib.compose import compose_cib
+from module_utils.systems.pacemaker.config.cib.existing import ExistingObjects
 from module_utils.systems.pacemaker.config.cib.near_misses import describe_near_miss
 from module_utils.systems.pacemaker.config.cib.schema import CLONE_META, META, OPERATION_DEFAULTS, PROPERTIES
 from pacemaker_simulator import Simulator
@@ -50,8 +52,5 @@ def test_a_near_miss_is_refused_until_it_is_accepted(variables: dict[str, Any], 
 
 @pytest.mark.parametrize("name", ["stonith_enabled", "no_quorum_policy"])
 def test_a_name_that_the_schema_forbids_is_named_before_crm_verify_sees_it(name: str) -> None:
-    cluster = Simulator(1)
-    cluster.variables.update(properties={name: "false"})
-    cluster.request = Request(acceptance=Acceptance([f"misspelt-option:{name}"]))
     with pytest.raises(ValidationError, match=f"pacemaker_properties: unknown option '{name}'"):
-        cluster.plan()
+        compose_cib({"properties": {name: "false"}}, {}, {}, ExistingObjects())
