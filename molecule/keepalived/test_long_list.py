@@ -8,7 +8,7 @@ import re
 
 import pytest
 from steadfast_lists import Cluster
-from steadfast_runs import drills_of, get_measure
+from steadfast_runs import drills_of, get_measure, get_verdict_at_own_address
 
 pytestmark = pytest.mark.logged
 
@@ -100,7 +100,7 @@ def test_a_vip_with_preemption_fails_over_and_returns_to_its_preferred_node(clus
 def test_a_game_day_passes_and_a_run_after_it_changes_nothing(cluster: Cluster) -> None:
     part = cluster.play("gameday.yml")
     drills = drills_of(cluster.proof / "gameday" / "latest" / "report.json", "gameday.yml")
-    assert {drill["verdict"] for drill in drills.values()} == {"pass"}
+    assert {get_verdict_at_own_address(drill) for drill in drills.values()} == {"pass"}
     assert len(drills) == 15
 
     # A restarted service keeps the address, and a broken one loses it.

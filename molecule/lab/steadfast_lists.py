@@ -24,7 +24,7 @@ from typing import Any
 import pytest
 from steadfast_lab import Lab, LabError
 from steadfast_output import find_output_faults, read_secrets
-from steadfast_runs import Drills, Runs
+from steadfast_runs import Drills, Runs, get_verdict_at_own_address
 from steadfast_testing import connect_hosts
 from testinfra.host import Host
 
@@ -83,7 +83,7 @@ class Cluster:
         secrets |= read_secrets(self.lab, self.hosts)
         assert find_output_faults(output, {*secrets, self.lab.state.power_token}) == []
         drills = [run for run in self._read_drills() if run not in earlier_drills]
-        assert [run["title"] for run in drills if run["verdict"] != "pass"] == []
+        assert [run["title"] for run in drills if get_verdict_at_own_address(run) != "pass"] == []
         runs = Runs(Runs.read(self.proof / "runs").runs[len(earlier_runs) :], Path(playbook).stem)
         # Molecule only warns of a playbook that does not exist.
         assert runs.runs, f"{playbook} has not run"

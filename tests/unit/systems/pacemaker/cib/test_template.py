@@ -168,7 +168,8 @@ def test_the_role_renders_it_and_installs_what_its_agents_need(tmp_path: Path) -
 
 @pytest.mark.parametrize(("granted", "missing"), [("false", {"web": "berlin", "vip": "berlin"}), ("true", {})])
 def test_the_members_of_a_group_wait_for_its_ticket(granted: str, missing: dict[str, str]) -> None:
-    cib = f"""<cib><configuration><resources><group id="web"><primitive id="vip"/></group><primitive id="a"/></resources>
+    cib = f"""<cib><configuration>
+        <resources><group id="web"><primitive id="vip"/></group><primitive id="a"/></resources>
         <constraints><rsc_ticket id="t" rsc="web" ticket="berlin"/></constraints></configuration>
         <status><tickets><ticket_state id="berlin" granted="{granted}"/></tickets></status></cib>"""
     assert find_missing_tickets(fromstring(cib)) == missing
