@@ -107,6 +107,10 @@ def verify(example: Example) -> str:
 def test_the_machines_have_the_defaults_of_their_distribution(example: Example) -> None:
     for script in DEFAULTS[example.release]:
         run(example, example.nodes[0], script)
+    message = "It is {{ ansible_facts.distribution }} {{ ansible_facts.distribution_major_version }}."
+    play = [{"hosts": example.nodes[0], "tasks": [{"debug": {"msg": message}}]}]
+    (example.directory / "facts.yml").write_text(json.dumps(play), encoding="utf-8")
+    assert ("It is Rocky 9." if example.release == EL else "It is Ubuntu 24.") in example.check_playbook("facts.yml")
 
 
 def test_it_is_built_and_verified_and_a_second_run_changes_nothing(example: Example) -> None:
