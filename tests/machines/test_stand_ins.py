@@ -135,13 +135,13 @@ def test_the_remedy_of_the_checkup_works_with_sudo(example: Example) -> None:
         example.check_playbook("steadfast.ha.checkup")
         report = json.loads((example.directory / "checkup/report.json").read_text(encoding="utf-8"))
         places = [place for finding in report["findings"] for place in finding["places"]]
-        return [place["command"] for place in places if "no-failover" in place["command"]]
+        return [place["command"] for place in places if "set maxmemory" in place["command"]]
 
     page = (ROOT / "docs/systems/redis_cluster.md").read_text(encoding="utf-8")
     [printed] = re.findall(r"`sudo (sh -c .*?)`", page)
     printed = printed.replace("redis-cli", "valkey-cli") if example.release == EL else printed
     [port] = re.findall(rf"{example.find_address('db1')}:(\d+)@\S+ \S*slave", run_with_sudo(example, "db1", printed))
-    setting = "config set cluster-replica-no-failover yes"
+    setting = "config set maxmemory 32mb"
     run_with_sudo(example, "db1", printed.replace("7000", port).replace("cluster nodes", setting))
     [command] = list_commands()
     assert run_with_sudo(example, "db1", command) == "OK"
