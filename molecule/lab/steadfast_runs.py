@@ -138,5 +138,7 @@ def differences(predicted: tuple[Play, ...], actual: tuple[Play, ...]) -> list[s
 
 def get_verdict_at_own_address(run: dict[str, Any]) -> str:
     """Return the verdict of a drill without the services at other VIPs, which its probes do not ask."""
+    if run["verdict"] != "untested":
+        return str(run["verdict"])
     results = {row["result"] for row in run["verdicts"] if "it is at another address" not in row["reason"]}
-    return next((name for name in ("fail", "inconclusive", "untested", "pass") if name in results), "measured")
+    return "pass" if "pass" in results and "untested" not in results else "untested"

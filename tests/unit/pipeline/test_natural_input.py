@@ -23,7 +23,7 @@ def observe(system: str, variables: dict[str, Any]) -> tuple[object, object]:
     run = make_run(system, FACTS, **variables)
     for host in run.hosts.values():
         host["ansible_facts"]["eth0"]["ipv6"] = [{"address": f"2001:db8::{end}", "scope": "global"} for end in (10, 11)]
-    with mock.patch("secrets.token_bytes", lambda count: bytes(range(count))):
+    with mock.patch("secrets.token_bytes", lambda count: bytes(n % 256 for n in range(count))):
         configs = run.render().configs
     return configs, run.resolve_role_variable(next(iter(run.hosts)), f"__{system}_needs")
 

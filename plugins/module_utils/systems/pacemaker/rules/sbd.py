@@ -26,8 +26,8 @@ RULES: Sequence[PacemakerRule] = (
     Rule(
         "sbd-not-running",
         "high",
-        "data",
-        needs=[],
+        "failover",
+        needs=["runtime"],
         check=OnEachNode("fencing", _find_missing_sbd),
         title="A node does not run sbd",
         consequence="It counts as fenced while it runs on",
