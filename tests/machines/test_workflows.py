@@ -57,7 +57,7 @@ class Runner:
                 try:
                     self.run(step["run"], directory, **variables)
                 finally:
-                    print(self.run("tail --lines=150 steadfast.ha/build/log/stage-*; true"))
+                    print(self.run("tail --lines=150 steadfast.ha/build/log/stage-* || true"))
 
 
 @pytest.fixture(scope="module")
@@ -117,7 +117,7 @@ def test_a_pull_request_is_rehearsed(runner: Runner) -> None:
         runner.run(f"echo {shlex.quote(yaml.safe_dump(content))} >{name}", "site")
     runner.run("git add . && git -c user.name=a -c user.email=a@invalid commit --quiet --message=base", "site")
     runner.run_job("examples/site/.github/workflows/rehearse.yml", "rehearse", "", BASE="HEAD")
-    assert "PASS" in runner.run("cat /tmp/summary")
+    assert "The rehearsal has passed" in runner.run("cat /tmp/summary")
 
 
 def test_a_check_runs(runner: Runner) -> None:
