@@ -45,8 +45,14 @@ def list_cluster_units(run: Run, units: Collection[str], services: Collection[st
         for name in unit.get("Requires", "").split()
         if name.endswith(".service") and not name.startswith("systemd-")
     ]
-    others = systemd.read_units(run, [f"{name}.service" for name in sorted(services)], "UnitFileState")
-    return sorted({*units, *required, *(name for name in others if others[name].get("UnitFileState") == "disabled")})
+    others = systemd.read_units(run, [f"{name}.service" for name in sorted(services)], "UnitFileState", "ActiveState")
+    # On a standby they do not run, and so nothing restarts them.
+    started = [
+        name
+        for name, unit in others.items()
+        if (unit.get("UnitFileState"), unit.get("ActiveState")) == ("disabled", "active")
+    ]
+    return sorted({*units, *required, *started})
 
 
 def list_needrestart_units(run: Run, units: Sequence[str], config: str = NEEDRESTART_CONFIG) -> list[str]:

@@ -139,7 +139,8 @@ def _format_client(local: LocalInstance, running: RunningSettings) -> str:
     if local.is_foreign:
         return f"{program} -p {local.port}{' --askpass' if running.password else ''}"
     socket = local.config.get("unixsocket")
-    password = f"$(cat {os.path.dirname(local.config_path)}/password)"
+    # The file that it runs with is a copy in its data directory.
+    password = f"$(cat {os.path.dirname(local.config.get('aclfile'))}/password)"
     return f"""sh -c 'REDISCLI_AUTH={password} {program} -s {socket} "$@"' -"""
 
 
