@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Reads whether cloud-init writes /etc/hosts anew at each boot.
+"""Reads whether cloud-init writes /etc/hosts again at each boot.
 
 Source: the module update_etc_hosts, at cloudinit.readthedocs.io/en/latest/reference/modules.html
 """

@@ -42,7 +42,7 @@ HOSTS_FILE_REWRITTEN: Rule[Any, Any] = Rule(
     "upkeep",
     needs=["files", "machine"],
     check=_check_hosts_file,
-    title="cloud-init writes /etc/hosts anew at each boot",
+    title="cloud-init writes /etc/hosts again at each boot",
     consequence="After a boot, the node finds the other members only if DNS has their names",
     remedy="Remove the line update_etc_hosts from /etc/cloud/cloud.cfg",
     source="github.com/ceph/ceph-build/issues/502",

@@ -55,7 +55,7 @@ def plan_watchdog(wanted: WatchdogWanted, state: State) -> Change:
     unit = ["[Unit]", "Description=Watchdog driver (steadfast.ha)", "DefaultDependencies=no", "Before=sysinit.target"]
     unit += ["[Service]", "Type=oneshot", "RemainAfterExit=yes", f"ExecStart=/sbin/modprobe {module}"]
     blocked = wanted.get("blocked", [])
-    # The first driver gets /dev/watchdog, so ours is loaded anew. One that is in use stays until the next boot.
+    # The first driver gets /dev/watchdog, so ours is loaded again. One that is in use stays until the next boot.
     unit += [f"ExecStartPre=-/sbin/modprobe --remove {name}" for name in (*blocked, module) if blocked]
     blocklist = format_own_file([f"blacklist {name}" for name in blocked]) if blocked else ""
     return Change(

@@ -29,7 +29,7 @@ def make_no_change() -> SbdChange:
 
 
 def validate_sbd(run: Run, config: Config, validation: Validation) -> None:
-    """Add the errors, the diffs and the change of SBD to a validation. An SBD of somebody else is left alone."""
+    """Add the errors, the diffs and the change of SBD to a validation. A foreign SBD is left alone."""
     sbd = config["sbd"]
     state = config["sbd_state"]
     change = validation["sbd"]

@@ -51,7 +51,7 @@ def is_platform_default(pair: Element) -> bool:
 
 
 def is_default(pair: Element) -> bool:
-    """Return whether a pair is nobody's choice: the role or the platform has set it."""
+    """Return whether the role or the platform has set a pair, and not the user."""
     return is_role_default(pair) or is_platform_default(pair)
 
 

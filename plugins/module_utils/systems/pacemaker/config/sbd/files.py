@@ -30,7 +30,7 @@ def is_managed(text: str) -> bool:
 
 
 def parse_present_settings(text: str) -> dict[str, str]:
-    """Return the settings of a file that somebody else may have written; none if it cannot be parsed."""
+    """Return the settings of a file, which may be foreign; none if it cannot be parsed."""
     try:
         return parse_environment(text)
     except ParseError:
