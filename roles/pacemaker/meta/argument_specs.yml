@@ -245,7 +245,7 @@ argument_specs:
         type: list
         elements: str
         default: []
-        description: Up to three blank disks that all nodes share, in the same order on each host. Empty means the watchdog alone.
+        description: Up to three blank disks that all nodes share, by their paths in C(/dev/disk/by-id). Empty means the watchdog alone.
       pacemaker_sbd_watchdog:
         type: str
         default: /dev/watchdog

@@ -14,7 +14,7 @@ from xml.etree.ElementTree import Element
 import pytest
 from module_utils.host.process import HostError
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.pacemaker.change import sbd_disks, sbd_validate
+from module_utils.systems.pacemaker.change import sbd_disks, sbd_plan, sbd_validate
 from module_utils.systems.pacemaker.change.sbd_plan import check_disk
 from module_utils.systems.pacemaker.config.cib.existing import read_properties
 from module_utils.systems.pacemaker.config.daemons import parse_environment
@@ -39,16 +39,26 @@ def make_disk(header: Optional[dict[str, Any]] = None, **fields: Any) -> Any:
     return {**disk, "header": None if header is None else {**HEADER, **header}, **fields}
 
 
-def test_hosts_with_other_paths_have_the_same_fence_device() -> None:
-    by_host = {"node2": {"sbd_devices": ["/dev/b"], "sbd_watchdog": "/dev/watchdog1"}}
+def test_hosts_with_other_watchdogs_have_the_same_fence_device() -> None:
+    by_host = {"node2": {"sbd_watchdog": "/dev/watchdog1"}}
     options = {"SBD_DELAY_START": 101, "SBD_STARTMODE": "clean", "SBD_OPTS": "-v"}
     first, second = make_run(2, by_host, sbd_enabled=True, sbd_options=options, **DISK).render().configs.values()
     assert first["configuration"] == second["configuration"]
     settings = parse_environment(second["sbd"]["file"]["text"])
-    assert (settings["SBD_DEVICE"], settings["SBD_OPTS"]) == ("/dev/b", "-n node2 -v")
+    assert (settings["SBD_DEVICE"], settings["SBD_OPTS"]) == ("/dev/a", "-n node2 -v")
     assert second["sbd"]["watchdog"] == "/dev/watchdog1"
-    assert "ln -sfnr /dev/b /dev/steadfast-sbd-1" in second["sbd"]["drop_in"]["text"]
+    assert second["configuration"]["fence_devices"][-1]["parameters"]["devices"] == "/dev/a"
     assert "TimeoutStartSec=191" in second["sbd"]["drop_in"]["text"]
+
+
+def test_hosts_with_other_paths_need_their_own_fence_device() -> None:
+    by_host = {"node2": {"sbd_devices": ["/dev/b"]}}
+    cluster = make_run(2, by_host, sbd_enabled=True, **DISK).render()
+    with pytest.raises(ValidationError, match="node2 has /dev/b, but node1 has /dev/a"):
+        sbd_plan.plan_sbd(cluster, "node1")
+    devices = [{"name": "disk", "agent": "fence_sbd"}]
+    cluster = make_run(2, by_host, sbd_enabled=True, fence_devices=devices, **DISK).render()
+    assert list(sbd_plan._check_paths(cluster, "node1")) == []
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
 from ....pipeline.errors import raise_errors, shorten_reasons
 from ....pipeline.plan import Step
-from ..config.sbd.fencing import compute_message_timeout
+from ..config.sbd.fencing import DISK_DEVICE, compute_message_timeout
 from ..config.sbd.types import Disk, Header
 from ..types import PacemakerCluster
 from . import gates
@@ -37,6 +37,7 @@ class SbdPlan:
 def plan_sbd(cluster: PacemakerCluster, coordinator: str) -> SbdPlan:
     """Return what the run does about SBD. Raises ValidationError if the hosts disagree."""
     raise_errors(_check_agreement(cluster, coordinator))
+    raise_errors(_check_paths(cluster, coordinator))
     changes = {host: validation["sbd"] for host, validation in cluster.validations.items()}
     plan = SbdPlan()
     _plan_disks(cluster, coordinator, plan)
@@ -70,6 +71,19 @@ def _check_agreement(cluster: PacemakerCluster, coordinator: str) -> Iterator[st
             yield (
                 f"{host} has {description}, but {coordinator} has {descriptions[coordinator]}. All nodes need the same "
                 "pacemaker_sbd_enabled, SBD_WATCHDOG_TIMEOUT and number of pacemaker_sbd_devices"
+            )
+
+
+def _check_paths(cluster: PacemakerCluster, coordinator: str) -> Iterator[str]:
+    """The fence device of the role names the disks once, and any node may run it."""
+    if all(device["name"] != DISK_DEVICE for device in cluster.configs[coordinator]["configuration"]["fence_devices"]):
+        return
+    paths = {host: ", ".join(config["sbd"]["devices"]) for host, config in cluster.configs.items() if config["sbd"]}
+    for host, disks in paths.items():
+        if disks != paths[coordinator]:
+            yield (
+                f"pacemaker_sbd_devices: {host} has {disks}, but {coordinator} has {paths[coordinator]}. The fence "
+                "device needs the same paths on all nodes. Take those in /dev/disk/by-id"
             )
 
 

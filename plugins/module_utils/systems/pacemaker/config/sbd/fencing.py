@@ -30,11 +30,6 @@ def compute_message_timeout(watchdog_timeout: int) -> int:
     return 2 * watchdog_timeout
 
 
-def list_links(count: int) -> list[str]:
-    """Return the names that the disks have on all nodes, while sbd runs there."""
-    return [f"/dev/steadfast-sbd-{number}" for number in range(1, count + 1)]
-
-
 def add_sbd_fencing(configuration: Configuration, sbd: SbdConfig) -> Configuration:
     """Return the CIB variables with the fence device and the timeouts of SBD, unless the user has declared them."""
     wait_s = compute_message_timeout(sbd["watchdog_timeout"])
@@ -45,7 +40,7 @@ def add_sbd_fencing(configuration: Configuration, sbd: SbdConfig) -> Configurati
             name=DISK_DEVICE,
             agent=DISK_AGENT,
             parameters={
-                "devices": ",".join(list_links(len(sbd["devices"]))),
+                "devices": ",".join(sbd["devices"]),
                 "power_timeout": timeout,
                 "pcmk_reboot_timeout": f"{timeout}s",
                 "pcmk_off_timeout": f"{timeout}s",
@@ -78,11 +73,11 @@ def withdraw(cib: Element, configuration: Configuration, sbd: Optional[SbdConfig
         for pair in pairs
         if parse_duration_ms(pair.get("value", "")) not in (0, parse_duration_ms(wanted.get(pair.attrib["name"], "0")))
     ]
-    links = ",".join(list_links(len(sbd["devices"]))) if sbd else ""
+    disks = ",".join(sbd["devices"]) if sbd else ""
     devices = [] if has_watchdog(wanted) and not outdated else find_devices(cib, WATCHDOG_AGENT)
     for device in find_devices(cib, DISK_AGENT):
-        has_other_links = read_pairs(device, "instance_attributes").get("devices") != links
-        if not links or (get_id(device) == DISK_DEVICE and has_other_links):
+        has_other_disks = read_pairs(device, "instance_attributes").get("devices") != disks
+        if not disks or (get_id(device) == DISK_DEVICE and has_other_disks):
             devices.append(device)
     names = set(map(get_id, devices))
     levels = [level for level in cib.iter("fencing-level") if names.intersection(level.get("devices", "").split(","))]

@@ -15,7 +15,7 @@ from ..cib.schema import parse_boolean
 from ..corosync.parser import Keys, ParseError, get_number
 from ..corosync.qdevice import has_device
 from ..daemons import parse_environment
-from .fencing import compute_message_timeout, list_links
+from .fencing import compute_message_timeout
 from .files import get_config_path, list_devices
 from .types import DROP_IN_PATH, SbdConfig, UnitValues
 
@@ -61,10 +61,7 @@ def render_sbd(params: Params, corosync_keys: Keys, render: Render) -> SbdConfig
     timeout = int(settings["SBD_WATCHDOG_TIMEOUT"])
     if not devices:
         raise_errors(_check_quorum(corosync_keys, timeout))
-    unit = UnitValues(
-        links=dict(zip(list_links(len(devices)), devices)),
-        start_timeout=_DEFAULT_START_TIMEOUT_S + _compute_start_delay(settings, timeout),
-    )
+    unit = UnitValues(start_timeout=_DEFAULT_START_TIMEOUT_S + _compute_start_delay(settings, timeout))
     return SbdConfig(
         file=file,
         drop_in=render(SBD_DROP_IN, unit, DROP_IN_PATH),

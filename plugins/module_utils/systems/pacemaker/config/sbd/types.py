@@ -30,8 +30,6 @@ class SbdState(TypedDict):
 class UnitValues(TypedDict):
     """``computed`` in sbd.service.conf.j2."""
 
-    #: the name of each disk that is the same on all nodes -> its path on this node
-    links: dict[str, str]
     #: seconds that the start may take
     start_timeout: int
 
