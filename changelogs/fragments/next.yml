@@ -67,6 +67,9 @@ bugfixes:
     pacemaker - on Debian, ``fence_ipmilan`` could not fence, because nothing installed ``ipmitool``. The role now installs the programs that your fence
     agents run, such as ``ipmitool``, ``snmp`` and ``sg3-utils``.
   - pacemaker - if a fence device does not start, the message says what to check.
+  - pacemaker - one failed resource gives one warning. The refusal of a misspelt unit no longer offers the consent ``service-ends``.
+  - pacemaker - an init script of the class ``service`` no longer fails the run with ``resource-misplaced``.
+  - pacemaker - adopt leaves a resource alone, and says so, if two of its sets with the same score give one name different values.
   - heartbeat - plan and ``hbctl check --live`` warn if a device with IPMI lacks ``ipmitool``.
   - heartbeat - the budget of a drill had no time for fencing, so a sound cluster with a fence device failed it.
   - A sound cluster printed a warning in each run. Advice, accepted risks and most of what was not checked are now notes of verify.

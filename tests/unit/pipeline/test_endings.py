@@ -14,8 +14,11 @@ from heartbeat_pair import Pair
 from keepalived_group import VIP, WEB, Group
 from module_utils.pipeline.inventory.clusters import Inventory
 from module_utils.pipeline.inventory.other_clusters import find_other_clusters
+from module_utils.pipeline.endings import refuse_endings
+from module_utils.pipeline.planning.assessment import decide_plan
 from module_utils.pipeline.refusal import RefusalError
 from module_utils.pipeline.types import OtherCluster, Request
+from module_utils.systems.keepalived.system import KEEPALIVED
 from pacemaker_simulator import Simulator
 from pipeline_run import ROOT, consent, decide
 from role_tasks import list_tasks, list_turn_tasks
@@ -135,6 +138,15 @@ def test_the_vip_of_a_former_master_ends_unless_it_is_down() -> None:
     for state in group.states.values():
         state["instances"]["web"]["state"] = "fault"
     assert group.plan().findings == []
+
+
+def test_no_consent_is_offered_for_an_end_that_an_error_may_cause() -> None:
+    group = Group().start()
+    group.set_variables(instances=[{**WEB, "addresses": [{"ip": "192.0.2.101"}]}])
+    ending = refuse_endings("the variables", ["nginx.service"])
+    with pytest.raises(RefusalError) as error:
+        decide_plan(KEEPALIVED, group.build_cluster(), errors=["the unit ngnix is not installed"], findings=ending)
+    assert str(error.value) == "the unit ngnix is not installed"
 
 
 def test_a_standalone_redis_ends_when_it_leaves() -> None:

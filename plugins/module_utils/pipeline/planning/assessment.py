@@ -12,6 +12,7 @@ from ...catalogue.facts import NODE_PARTS, Clients, Facts, Machine, Member, Part
 from ...catalogue.finding import Finding
 from ...catalogue.peers import find_peer_hosts, index_hosts
 from ...catalogue.rule import Results, apply_rules
+from ..endings import SERVICE_ENDS
 from ..errors import ValidationError
 from ..plan import Plan
 from ..refusal import RefusalError, Verdict
@@ -117,6 +118,9 @@ def decide_plan(
     planned = apply_rules(system.rules, collect_planned_facts(system, cluster))
     gates = [Finding(**data) for entry in cluster.validations.values() for data in entry["findings"]]
     gates += findings
+    if errors:
+        # Such an error may be why a service would end, as a misspelt unit is. A consent would be the wrong answer.
+        gates = [finding for finding in gates if finding.rule != SERVICE_ENDS.name]
     messages: list[str] = list(errors)
     warnings: list[str] = []
     if cluster.validations:

@@ -137,16 +137,29 @@ def test_members_that_differ_in_harmless_ways_pass_the_role() -> None:
         adopt(CONF, CONF.replace("3000", "4000"))
 
 
-@pytest.mark.parametrize("scores", [("10", "1"), ("INFINITY", "10"), ("0", "-1"), ("5", "5")])
+@pytest.mark.parametrize("scores", [("10", "1"), ("INFINITY", "10"), ("0", "-1")])
 def test_of_two_sets_the_one_with_the_higher_score_is_exported(scores: tuple[str, str]) -> None:
     sets = [
         f'<instance_attributes id="s{value}" score="{score}"><nvpair id="v{value}" name="a" value="{value}"/>'
         "</instance_attributes>"
         for score, value in zip(scores, ("right", "wrong"))
     ]
-    for ordered in [sets] if scores[0] == scores[1] else [sets, sets[::-1]]:
+    for ordered in (sets, sets[::-1]):
         export = Export(fromstring(CIB.replace("<operations>", f"{''.join(ordered)}<operations>")))
         assert export.configuration["resources"][0]["parameters"] == {"a": "right"}
+
+
+@pytest.mark.parametrize("tag", ["instance_attributes", "meta_attributes", "utilization"])
+def test_a_resource_whose_value_depends_on_the_version_is_left_out(tag: str) -> None:
+    def export(*values: str) -> Export:
+        sets = [
+            f'<{tag} id="s{n}"><nvpair id="v{n}" name="priority" value="{v}"/></{tag}>' for n, v in enumerate(values)
+        ]
+        return Export(fromstring(CIB.replace("<operations>", f"{''.join(sets)}<operations>")))
+
+    assert export("1", "1").configuration["resources"]
+    assert "resources" not in export("1", "2").configuration
+    assert "give priority different values" in export("1", "2").not_expressible[0]
 
 
 def test_adopted_variables_render_the_same_settings() -> None:

@@ -22,6 +22,7 @@ from module_utils.systems.pacemaker.read import local
 from module_utils.systems.pacemaker.read.cluster import describe_cluster
 from module_utils.systems.pacemaker.rules.gate import check_node
 from module_utils.systems.pacemaker.rules.node import KINDS
+from module_utils.systems.pacemaker.rules.status import find_fail_counts
 from module_utils.systems.pacemaker.system import PACEMAKER
 from module_utils.systems.pacemaker.verbs.drill import describe_drill
 from pacemaker_simulator import Simulator, judge
@@ -120,6 +121,22 @@ def test_a_declared_resource_has_to_run(check_host: Any) -> None:
     assert "web-vip is stopped" in str(judge({"db2": check_host("db2", stopped_facts)})[1])
     cluster = Simulator(1, web_servers=[{**VARIABLES["web_servers"][0], "meta": {"target-role": "Stopped"}}])
     assert cluster.check().params["db1"]["expected_resources"] == {}
+
+
+def test_the_unit_of_an_init_script_does_not_show_whether_it_runs() -> None:
+    def is_active(kind: str, **unit: str) -> Any:
+        (primitive,) = list_primitives([Element("primitive", {"id": "a", "class": kind, "type": "app"})])
+        return local.describe_resource(primitive, {**UNIT, **unit}, [], [])["is_active"]
+
+    assert is_active("service", UnitFileState="generated") is None
+    assert is_active("service", UnitFileState="generated", ActiveState="active") is True
+    assert is_active("service") is is_active("systemd", UnitFileState="generated") is False
+
+
+@pytest.mark.parametrize(("node", "count"), [("db1", 0), ("db2", 1)])
+def test_one_failure_gives_one_finding(node: str, count: int) -> None:
+    state: Any = {"failures": [{"resource": "web", "node": node}], "cib": {"fail_counts": [("web", "db1", "1")]}}
+    assert len(list(find_fail_counts(state))) == count
 
 
 def test_an_address_that_a_crash_has_left_is_named(check_host: Any) -> None:

@@ -257,7 +257,7 @@ def compare_cib(patcher: CibPatcher, live: Element, config: Config, validation: 
     if (report["changed"] or leaving) and live.findall("status/*") and are_tools_installed():
         ending = find_endings(patcher.cli, live, merged, config["joining_nodes"], leaving)
         validation["cib_moves"] += [f"{name} ends" for name in ending]
-        findings = refuse_endings("its resource, target-role and constraints in the variables", ending)
+        findings = refuse_endings("its resource, its target-role, its constraints and their tickets", ending)
         moves = [move for move in visible_moves if move["resource"].partition(":")[0] not in ending]
         findings = [*findings, *refuse_demotion(_wait_for_successors(patcher.cli, live, moves, config))]
         validation["findings"] = [*validation["findings"], *(finding.to_data() for finding in findings)]

@@ -89,6 +89,9 @@ def describe_resource(
     is_active: Optional[bool] = None
     if unit.get("LoadState") == "loaded":
         is_active = unit.get("ActiveState") not in ("inactive", "failed")
+        if not is_active and primitive.agent.startswith("service:") and unit.get("UnitFileState") == "generated":
+            # Pacemaker runs an init script itself, so the unit that systemd has made for it may stay inactive.
+            is_active = None
     elif primitive.address:
         # a director of LVS keeps the address on the loopback interface while it is stopped
         interfaces = network.parse_interfaces(link for link in links if link.get("ifname") != "lo")

@@ -94,7 +94,14 @@ def _find_failed_actions(state: State) -> Iterator[Finding]:
 
 def _check_fail_counts(facts: PacemakerFacts) -> Iterator[Finding]:
     for state in list_running_states(facts).values():
-        for resource, node, count in state["cib"]["fail_counts"]:
+        yield from find_fail_counts(state)
+
+
+def find_fail_counts(state: State) -> Iterator[Finding]:
+    """Yield each fail count whose failure is not reported as a failed action."""
+    reported = {(failure["resource"], failure["node"]) for failure in state["failures"]}
+    for resource, node, count in state["cib"]["fail_counts"]:
+        if (resource, node) not in reported:
             command = f"crm_resource --cleanup --resource {shlex.quote(resource)}"
             yield Finding("", f"{resource} has the fail count {count} on {node}", subject=resource, command=command)
 

@@ -248,7 +248,7 @@ def make_rule_configuration(expression: dict[str, Any]) -> dict[str, Any]:
         ({"node_attributes": {"node1": "a"}}, "pacemaker_node_attributes.node1: must be a dictionary"),
         (
             {"resources": [VIP], "groups": [{"name": "vip", "members": ["vip"]}]},
-            "pacemaker_groups[vip]: another resource has the same name",
+            "pacemaker_resources[vip]: pacemaker_groups[vip] has the same name",
         ),
         (make_rule_configuration({"atribute": "a"}), "rule.expressions[0]: unknown key 'atribute'"),
         (

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import itertools
 import re
 from pathlib import Path
 from typing import Any
@@ -53,6 +54,7 @@ ERRORS = [
     ("resources", f'<primitive id="steadfast-a" {DUMMY}/>', "is reserved"),
     ("resources", f'<primitive id="app-monitor-interval-10s" {DUMMY}/>', "is used twice"),
     ("resources", f'<primitive id="cib-bootstrap-options" {DUMMY}/>', "is used twice"),
+    ("resources", f'<primitive id="app" {DUMMY}/>', "has the same name"),
     ("resources", '<bundle id="by-hand"><podman image="a"/></bundle>', "the cluster has a primitive"),
     ("resources", f'<primitive id="gone" {DUMMY}/>', "also in pacemaker_absent|also declared"),
     ("resources", f'<primitive id="a" {DUMMY}>{make_set("instance_attributes", "passwd")}</primitive>', "secrets.a.pa"),
@@ -106,6 +108,16 @@ def test_a_change_of_any_attribute_is_planned(new_cib: Element) -> None:
         if not result.changes or patcher.merge(result.cib).changes:
             missed.append(match[0])
     assert missed == []
+
+
+def test_no_change_is_planned_with_an_empty_value(new_cib: Element) -> None:
+    def make(*options: str) -> list[CibPatcher]:
+        operations = (f'<operations><op id="o" name="monitor" {option}/></operations>' for option in options)
+        return [make_patcher(wrap("resources", f'<primitive id="a" {DUMMY}>{xml}</primitive>')) for xml in operations]
+
+    for old, new in itertools.permutations(make('interval="1s"', 'interval="2s"', 'interval="1s" timeout="9s"'), 2):
+        (change,) = new.merge(old.merge(new_cib).cib).changes
+        assert not re.search(r"(=|from|to) (;| |$)", change)
 
 
 def test_an_entry_is_added_in_front_of_its_like(new_cib: Element) -> None:

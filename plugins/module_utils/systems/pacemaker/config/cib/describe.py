@@ -205,7 +205,9 @@ def _compare_settings(
             yield f"{prefix}is removed"
         elif name in hidden or is_secret(name.rpartition(".")[2]):
             yield f"{prefix}is {'set' if old is None else 'changed'}"
-        elif old is None:
+        elif not new:
+            yield f"{prefix}{'is added' if old is None else 'becomes empty'}"
+        elif not old:
             yield f"{prefix}= {new}"
         else:
             is_parameter = name.startswith("parameters.") or is_attribute

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from typing import Optional
 from xml.etree.ElementTree import Element, SubElement, tostring
 
-from .schema import RESOURCE_TAGS, is_secret
+from .schema import RESOURCE_TAGS, SET_TAGS, is_secret
 
 ID_PATTERN = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]*")
 #: Starts the id of the constraint with which we move a resource. Those of crm_resource start with ``cli-``.
@@ -128,7 +128,7 @@ def list_section_sets(cib: Element, section: str) -> list[Element]:
 def read_pairs(owner: Element, tag: str) -> dict[str, str]:
     """Return the pairs of all sets with this tag in an element. Sets with a rule are left out.
 
-    Of two pairs with one name the first counts, as in Pacemaker.
+    Of two pairs with one name the first counts, as in Pacemaker 3. See ``find_contested_names``.
     """
     pairs: dict[str, str] = {}
     for attribute_set in sort_sets(owner.findall(tag)):
@@ -136,6 +136,20 @@ def read_pairs(owner: Element, tag: str) -> dict[str, str]:
             for pair in attribute_set.findall("nvpair[@name][@value]"):
                 pairs.setdefault(pair.attrib["name"], pair.attrib["value"])
     return pairs
+
+
+def find_contested_names(owner: Element) -> list[str]:
+    """Return the names to which two sets of an element with the same score give different values.
+
+    Pacemaker 2 may take the last of these, and Pacemaker 3 takes the first.
+    """
+    values: dict[tuple[str, float, str], set[str]] = {}
+    for attribute_set in owner:
+        if attribute_set.tag in SET_TAGS and not has_rule(attribute_set):
+            for pair in attribute_set.findall("nvpair[@name][@value]"):
+                key = (attribute_set.tag, read_score(attribute_set), pair.attrib["name"])
+                values.setdefault(key, set()).add(pair.attrib["value"])
+    return [name for (_tag, _score, name), texts in values.items() if len(texts) > 1]
 
 
 def read_agent_name(primitive: Element) -> str:

@@ -17,6 +17,7 @@ from .....pipeline.errors import ValidationError
 from .compose import WITHOUT_FENCING, compose_cib, is_platform_default
 from .describe import get_object_id
 from .elements import (
+    find_contested_names,
     find_dependencies,
     find_members,
     get_id,
@@ -110,7 +111,7 @@ class Export:
         yield
         part = self.configuration
         self.configuration = whole
-        if reason := self._find_objection(part):
+        if reason := self._find_objection(part, element):
             self._report(get_id(element), f"{kind} {get_id(element)}, because {reason}")
             self._left_out.update(map(get_id, element.iter()))
             self._exportable = _find_exportable_names(self._cib, self._left_out)
@@ -119,7 +120,9 @@ class Export:
         for key, entries in part.items():
             whole.setdefault(key, []).extend(entries)  # type: ignore[misc]  # each key of a part has a list
 
-    def _find_objection(self, part: Configuration) -> str:
+    def _find_objection(self, part: Configuration, element: Element) -> str:
+        if names := [name for owner in element.iter() for name in find_contested_names(owner)]:
+            return f"two sets with the same score give {names[0]} different values. Remove one of them"
         if self._is_exact and mask_after_keywords(repr(part)) != repr(part):
             return "a value seems to be confidential"
         try:

@@ -50,6 +50,8 @@ class ResourceIndex:
     """The resources that were built so far."""
 
     by_name: dict[str, Element] = field(default_factory=dict)
+    #: name -> where it is declared
+    paths: dict[str, str] = field(default_factory=dict)
     #: names of those that are in no group or clone
     top_level: list[str] = field(default_factory=list)
     #: the cluster's nodes, with the remote nodes that these resources add; empty while no node is known
@@ -59,8 +61,9 @@ class ResourceIndex:
         """Add a resource. Raises ValidationError if its name is in use."""
         name = get_id(resource)
         if name in self.by_name:
-            raise ValidationError(f"{path}: another resource has the same name, {name}. Rename one of them")
+            raise ValidationError(f"{self.paths[name]}: {path} has the same name, {name}. Rename one of them")
         self.by_name[name] = resource
+        self.paths[name] = path
         self.top_level.append(name)
 
     def take_member(self, path: str, name: str) -> Element:
