@@ -85,6 +85,7 @@ def _print_how_to_enter(identity: Identity) -> None:
     print("The twin stays. Look into it:")
     for node in Lab.open(identity.lab, identity.root).state.plan.nodes:
         print(f"  {driver} shell --lab {identity.lab} {node.name}")
+    print("Ansible cannot run on it any more. To try a change, rehearse again with FROM.")
     print(f"Remove it: {driver} down --lab {identity.lab}")
 
 
