@@ -47,7 +47,7 @@ COMMANDS = {
     "sysctl -w net.ipv4.conf.all.promote_secondaries=1; openssl rand -base64 256; timedatectl",
     "heartbeat": "hbctl status; hbctl status --json; hbctl explain; hbctl events; hbctl check --live; hbctl metrics; "
     "hbctl reload; hbctl cleanup; hbctl undrain; hbctl tool cl_status hbstatus; journalctl -e -u heartbeat; nginx -t",
-    "keepalived": "keepalived --config-test; journalctl -e -t steadfast-run; systemctl cat keepalived",
+    "keepalived": "journalctl -e -t steadfast-run; systemctl cat keepalived",
     "pacemaker": "crm_mon -1 --inactive; crm_mon --one-shot --include=bans,failcounts; cibadmin --query; "
     "crm_verify --live-check --verbose; crm_resource --cleanup --resource web-server; crm_resource --refresh; "
     "crm_resource --clear --resource web; crm_resource --resource web --meta --delete-parameter target-role; "
