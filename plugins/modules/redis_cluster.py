@@ -232,11 +232,11 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster
     find_design_warnings,
     parse_desired_topology,
 )
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.config.module_options import Goal
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.arguments import (
     CONNECTION_OPTIONS,
     build_credentials,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.types import Goal
 
 
 def change_cluster(module: NodeModule, desired: DesiredTopology, goal: Goal) -> Outcome:

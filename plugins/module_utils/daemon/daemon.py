@@ -7,7 +7,6 @@ from __future__ import annotations
 import os
 import random
 import signal
-import socket
 from collections import deque
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
@@ -16,14 +15,17 @@ from . import __version__
 from .config.fingerprint import hash_cluster_settings, hash_configuration
 from .control.protocol import Request, build_reply
 from .control.public import build_public_status
+from .control.reloads import Reloads
 from .control.report import HostFacts, build_report, format_status_line
 from .control.scripts import Directories, Scripts
 from .control.server import ControlServer, Credentials, Reply
 from .control.telemetry import Telemetry
-from .core.node import Node, Reloaded
+from .core.node import Node
+from .core.reload import Reloaded
 from .host import realtime
 from .host.clock import wall_s
 from .host.load_average import LoadAverage
+from .host.signals import Signals
 from .host.state import load_memory
 from .host.watchdog import Watchdog
 from .local_host import Host
@@ -44,7 +46,6 @@ if TYPE_CHECKING:
     from .host.sdnotify import Notifier
     from .wire.envelope import Identity
 
-_SIGNALS = (signal.SIGTERM, signal.SIGINT, signal.SIGHUP, signal.SIGUSR1, signal.SIGUSR2)
 _TICK = Tick()
 _GROUP_EFFECTS = (fx.TakeGroup, fx.StopServices, fx.ReleaseGroup, fx.AbandonGroup, fx.Announce, fx.StopAnnouncing)
 
@@ -92,7 +93,13 @@ class Daemon:
         self._last_status: fx.Send | None = None
         self._requests: dict[int, Reply] = {}
         self._request_number = 0
-        self._reloads: list[Reply | None] = []
+        self._reloads = Reloads(
+            log,
+            notifier,
+            load=lambda on_loaded: worker.load((start.config_directory, start.identity.name), on_loaded),
+            apply=self._apply_configuration,
+            get_status_line=lambda: self._status_line,
+        )
         self._state_errors = start.state_errors
         self._config_warnings: tuple[str, ...] = tuple(item.describe() for item in start.loaded.result.warnings())
         self._status_line = ""
@@ -140,7 +147,7 @@ class Daemon:
         self._control.open(control_path)
         directories = Directories(self._config_directory, os.path.dirname(control_path), self._state_directory)
         self._scripts.open(self._loop, directories, self._build_public_status)
-        self._catch_signals()
+        self._signals = Signals(self._loop, self._handle_signal)
         settings = self._configuration.settings
         if settings.realtime:
             for problem in realtime.enable_realtime(settings.rtprio):
@@ -220,27 +227,16 @@ class Daemon:
         else:
             self._watchdog.release()
 
-    def _catch_signals(self) -> None:
-        reader, writer = self._signal_sockets = socket.socketpair()
-        reader.setblocking(False)
-        writer.setblocking(False)
-        signal.set_wakeup_fd(writer.fileno(), warn_on_full_buffer=False)
-        for number in _SIGNALS:
-            signal.signal(number, lambda _number, _frame: None)
-        self._loop.add_reader(reader, self._handle_signals)
-        signal.pthread_sigmask(signal.SIG_UNBLOCK, _SIGNALS)  # delivers signals that came during the start
-
-    def _handle_signals(self) -> None:
-        for number in self._signal_sockets[0].recv(64):
-            if number in (signal.SIGTERM, signal.SIGINT) and not self._leaving:
-                self._leaving = True
-                self._log.emit(Level.NOTICE, "stopping", {"by": signal.Signals(number).name})
-                self._notifier.send_stopping("handing over")
-                self._dispatch_event(Command(Verb.SHUTDOWN))
-            elif number == signal.SIGHUP:
-                self._start_reload(None)
-            elif number in (signal.SIGUSR1, signal.SIGUSR2):
-                self._log.change_debug_level(1 if number == signal.SIGUSR1 else -1)
+    def _handle_signal(self, number: int) -> None:
+        if number in (signal.SIGTERM, signal.SIGINT) and not self._leaving:
+            self._leaving = True
+            self._log.emit(Level.NOTICE, "stopping", {"by": signal.Signals(number).name})
+            self._notifier.send_stopping("handing over")
+            self._dispatch_event(Command(Verb.SHUTDOWN))
+        elif number == signal.SIGHUP:
+            self._reloads.request(None)
+        elif number in (signal.SIGUSR1, signal.SIGUSR2):
+            self._log.change_debug_level(1 if number == signal.SIGUSR1 else -1)
 
     def _handle_datagram(self, data: bytes, link: str, source: str) -> str | None:
         result = self._endpoint.receive(data, link, self._loop.now())
@@ -366,7 +362,7 @@ class Daemon:
         elif request.command == "version":
             reply(build_reply(True, f"heartbeat (steadfast.ha) {__version__}"))
         elif request.command == "reload":
-            self._start_reload(reply)
+            self._reloads.request(reply)
         else:
             facts = {"verb": request.command, "scope": request.key or request.scope, "uid": str(peer.uid)}
             self._log.emit(Level.NOTICE, "command-by", {**facts, "pid": str(peer.pid)})
@@ -419,35 +415,9 @@ class Daemon:
         )
         return build_report(self._node.snapshot(self._loop.now()), host)
 
-    def _start_reload(self, reply: Reply | None) -> None:
-        """Let the worker load the configuration. A request that arrives meanwhile causes another load afterwards."""
-        self._reloads.append(reply)
-        if len(self._reloads) == 1:
-            self._notifier.send_reloading()
-            self._worker.load((self._config_directory, self._identity.name), self._finish_reload)
-
-    def _finish_reload(self, loaded: LoadedConfig | Exception) -> None:
-        """Apply the configuration that the worker has loaded, answer the request, and start the next queued reload."""
-        reply = self._reloads.pop(0)
-        if isinstance(loaded, Exception):
-            problems = [f"the configuration could not be read: {loaded}"]
-        elif loaded.result.configuration is None:
-            problems = [str(item) for item in loaded.result.errors()]
-        else:
-            self._config_warnings = tuple(item.describe() for item in loaded.result.warnings())
-            problems = self._apply_configuration(loaded.result.configuration, loaded)
-        if problems:
-            detail = "; ".join(problems)
-            self._log.emit(Level.ERROR, "reload-refused", {"errors": str(len(problems)), "detail": detail})
-        self._notifier.send_ready(self._status_line or "running")
-        if reply is not None:
-            text = "the old configuration stays in force" if problems else "the new configuration is in force"
-            reply({**build_reply(not problems, text), "diagnostics": problems})
-        if self._reloads:
-            self._worker.load((self._config_directory, self._identity.name), self._finish_reload)
-
     def _apply_configuration(self, new: Configuration, loaded: LoadedConfig) -> list[str]:
         """Apply a reloaded configuration. Return error messages; after an error, only hooks and scripts are new."""
+        self._config_warnings = tuple(item.describe() for item in loaded.result.warnings())
         self._telemetry.configure(loaded.hooks)
         self._host.hooks.set_scripts(loaded.scripts)
         if new == self._configuration:

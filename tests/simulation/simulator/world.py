@@ -14,7 +14,8 @@ from dataclasses import dataclass, field
 from typing import Callable
 
 from module_utils.daemon.config.model import Configuration
-from module_utils.daemon.core.node import Node, Reloaded
+from module_utils.daemon.core.node import Node
+from module_utils.daemon.core.reload import Reloaded
 from module_utils.daemon.protocol.clock import MS
 from module_utils.daemon.protocol.effects import (
     Announce,

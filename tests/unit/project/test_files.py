@@ -14,7 +14,7 @@ SOURCE_SUFFIXES = set(".py .yml .yaml .sh .toml .cfg .ini .j2 .awk .service .nft
 SOURCE_NAMES = {"Makefile", "bindep.txt", ".gitignore", ".yamllint"}
 #: antsibull-changelog writes these and would drop a header
 GENERATED = {Path("changelogs/changelog.yaml")}
-LONGEST_PYTHON_FILE = 500
+LONGEST_PYTHON_FILE = 450
 
 # Written with character classes where needed, so that this file does not find itself.
 FOREIGN = {

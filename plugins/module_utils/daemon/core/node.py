@@ -10,10 +10,9 @@ Source of the start-up sequence (init, up, all peers heard or dead, reqnodes, ac
 from __future__ import annotations
 
 from collections.abc import Set as AbstractSet
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any, Callable
 
-from ..config.identity import find_renamed_groups
 from ..config.model import Configuration
 from ..protocol.clock import MS, find_earliest, to_ms
 from ..protocol.effects import BecameActive, Effects, ExcludeAddresses, Level, PeerStatusChanged
@@ -45,22 +44,13 @@ from .ownership import STAGE_LOG_CODES, State, ensure
 from .peers.address_conflicts import RESOLVED_CODE
 from .peers.fence_results import confirm_off, handle_fence_result
 from .peers.membership import ACTIVE, ANNOUNCED, DEAD, INIT, PING, UP, parse_deadtime
+from .reload import Reloaded, apply_configuration
 from .service_recovery import RECOVERY_TIMER, Recovery
 from .startup import StartUp
 from .status.problems import find_problems
 from .status.snapshot import build_snapshot
 from .steady_state import SteadyState, is_at_rest
 from .timeouts import handle_timeouts, report_peer_status
-
-
-@dataclass(frozen=True)
-class Reloaded:
-    """A new, valid configuration applies. Groups that are still configured do not move.
-
-    This event is defined here because :mod:`..protocol` does not import the configuration.
-    """
-
-    configuration: Configuration
 
 
 class Node:
@@ -405,20 +395,8 @@ class Node:
 
     def _on_reload(self, event: Reloaded) -> None:
         context = self._context
-        before = self._context.configuration
-        ensure(self.name in event.configuration.settings.nodes, "a reload must keep this node")
-        context.configuration = event.configuration
-        context.services.configure(event.configuration.groups)
-        context.membership.reconfigure(event.configuration.settings, context.now)
-        names = find_renamed_groups(before.groups, event.configuration.groups)
-        renamed = context.table.rename(names)
-        added = [group.key for group in event.configuration.groups if group.key not in context.table]
-        removed = context.table.reconfigure(event.configuration.groups, context.now)
-        context.log(Level.NOTICE, "reloaded", added=str(len(added)), removed=str(len(removed)))
-        for key in renamed:
-            context.take(key, "changed", origin=context.name)
-        for key in removed:
-            context.release(key, "vanished")
+        before = context.configuration
+        apply_configuration(context, event.configuration)
         self._next_status = min(self._next_status, context.now + event.configuration.settings.keepalive_ms * MS)
         self._dialect.on_reload(before)
         self._dialect = switch_dialect_if_needed(context, self._dialect)

@@ -15,6 +15,7 @@ from ...pipeline.rendered_files import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation
 from .config.facts import ClusterReport, Files, Gossip, KnownMember, Place
 from .config.memory import FreeSpace, MemoryState
+from .config.module_options import Connection, Goal
 
 #: What a run does. The empty string is the main playbook or a verb; the others are fix, spread and rebalance.
 Operation = Literal["", "present", "spread", "balanced"]
@@ -121,57 +122,6 @@ class Params(CommonParams):
     password_errors: list[str]
     is_existing: bool
     warnings: list[str]
-
-
-class NodeArgument(TypedDict, total=False):
-    """An entry of the module option ``nodes``."""
-
-    host: str
-    port: int
-    name: Optional[str]
-    machine: Optional[str]
-    weight: Optional[float]
-    role: str
-    is_down: bool
-
-
-class TlsArgument(TypedDict, total=False):
-    """The module option ``tls``."""
-
-    ca_file: Optional[str]
-    cert_file: Optional[str]
-    key_file: Optional[str]
-    verify: bool
-
-
-class Connection(TypedDict, total=False):
-    """The options that the public modules share; see the documentation fragment ``redis_cluster``."""
-
-    nodes: list[NodeArgument]
-    masters: Optional[int]
-    replicas: int
-    anti_affinity: str
-    username: str
-    password: Optional[str]
-    password_file: Optional[str]
-    tls: Optional[TlsArgument]
-    service_users: list[str]
-    renamed: dict[str, str]
-    connect_timeout: float
-    timeout: float
-
-
-class Goal(TypedDict):
-    """The options of the module redis_cluster that select the operation."""
-
-    state: str
-    targets: list[str]
-    target_role: str
-    allowed_repairs: list[str]
-    allow_data_move: bool
-    check_memory: bool
-    #: ADDRESS:PORT of the members that may be removed
-    leaving: list[str]
 
 
 class InstanceState(TypedDict):

@@ -5,48 +5,16 @@
 from __future__ import annotations
 
 import pytest
-from module_utils.daemon.config.diagnostics import Diagnostic, Severity
+from module_utils.daemon.config.diagnostics import Severity
 from module_utils.daemon.config.directives import DIRECTIVES, Effect
-from module_utils.daemon.config.ha_cf import HaCf, parse_ha_cf
 from module_utils.daemon.config.model import (
     Bcast,
     DialectChoice,
     Failback,
-    Mcast,
     MessageFormat,
-    Serial,
-    Settings,
-    Ucast,
 )
 
-BASE = "node a b\nbcast eth0\nauto_failback on\n"
-
-
-def parse(text: str, **options: object) -> HaCf:
-    return parse_ha_cf(text, **options)  # type: ignore[arg-type]
-
-
-def parse_valid(line: str) -> Settings:
-    result = parse(BASE + line + "\n")
-    assert result.settings is not None, [str(item) for item in result.diagnostics]
-    return result.settings
-
-
-def list_errors(text: str) -> list[Diagnostic]:
-    return [item for item in parse(text).diagnostics if item.severity is Severity.ERROR]
-
-
-def list_warnings(text: str) -> list[Diagnostic]:
-    return [item for item in parse(text).diagnostics if item.severity is Severity.WARNING]
-
-
-def get_only_error(line: str) -> Diagnostic:
-    result = parse(BASE + line + "\n")
-    diagnostics = [item for item in result.diagnostics if item.severity is Severity.ERROR]
-    assert len(diagnostics) == 1, [str(item) for item in result.diagnostics]
-    assert result.settings is None
-    assert diagnostics[0].line == 4
-    return diagnostics[0]
+from .ha_cf_lines import BASE, get_only_error, list_errors, list_warnings, parse, parse_valid
 
 
 def test_base_is_silent() -> None:
@@ -282,54 +250,6 @@ def test_short_initdead_is_only_a_warning() -> None:
     assert list_errors(BASE + "deadtime 5\ninitdead 9\n") == []
 
 
-def test_port_is_read_when_the_medium_is() -> None:
-    text = "node a b\nauto_failback off\nucast eth0 10.0.0.2\nudpport 700\nbcast eth1\nmcast eth2 225.0.0.1 800 1 0\n"
-    result = parse(text)
-    assert result.settings is not None
-    assert result.settings.media == (
-        Ucast("eth0", "10.0.0.2", 694),
-        Bcast("eth1", 700),
-        Mcast("eth2", "225.0.0.1", 800, 1, False),
-    )
-    assert result.settings.udpport == 700
-    assert [(item.line, item.column) for item in result.diagnostics] == [(4, 9)]
-    assert "too late for 'ucast' in line 3, which keeps port 694" in result.diagnostics[0].message
-
-
-def test_ipv6_links() -> None:
-    text = (
-        "node a b\nauto_failback off\nudpport 700\nucast6 eth0 FE80::1%eth0\nucast6 eth1 fd00::0:2\n"
-        "mcast6 eth2 ff12::1:2:3:4 800 1 0\nping6 fd00::0:9 fe80::9%eth0\n"
-    )
-    result = parse(text)
-    assert result.settings is not None
-    assert result.settings.media == (
-        Ucast("eth0", "fe80::1", 700),
-        Ucast("eth1", "fd00::2", 700),
-        Mcast("eth2", "ff12::1:2:3:4", 800, 1, False),
-    )
-    assert [ping.name for ping in result.settings.pings] == ["fd00::9", "fe80::9%eth0"]
-    assert result.diagnostics == ()
-
-
-def test_serial_lines_have_the_speed_that_stands_before_them() -> None:
-    result = parse("node a b\nauto_failback off\nserial /dev/ttyS0\nbaud 115200\nserial /dev/ttyS1 /dev/ttyS2\n")
-    assert result.settings is not None
-    assert result.settings.serials == (
-        Serial("/dev/ttyS0", 19200),
-        Serial("/dev/ttyS1", 115200),
-        Serial("/dev/ttyS2", 115200),
-    )
-    assert result.settings.media == ()
-    assert result.diagnostics == ()
-
-
-def test_port_of_the_service_is_the_default() -> None:
-    result = parse(BASE, default_port=12345)
-    assert result.settings is not None
-    assert result.settings.media == (Bcast("eth0", 12345),)
-
-
 def test_nodes_fold_and_count_once() -> None:
     result = parse("node Node1.Hoo.Com, node2\nnode NODE2\nudp eth0 eth1\nauto_failback on\n")
     assert result.settings is not None
@@ -394,31 +314,6 @@ def test_a_client_that_the_machine_must_not_run_without() -> None:
     assert (client.user, client.command, client.vital) == ("root", "/usr/bin/tool -a", True)
 
 
-def test_pings() -> None:
-    settings = parse_valid("ping 10.0.0.1 10.0.0.2\nping_group gw 10.0.0.3 10.0.0.4")
-    assert [(ping.name, ping.members, ping.kind) for ping in settings.pings] == [
-        ("10.0.0.1", ("10.0.0.1",), "ping"),
-        ("10.0.0.2", ("10.0.0.2",), "ping"),
-        ("gw", ("10.0.0.3", "10.0.0.4"), "ping_group"),
-    ]
-    assert settings.ttl() == 1 + 2 + 3
-
-
-def test_repeated_ping_counts_once() -> None:
-    settings = parse_valid("ping 10.0.0.1\nping 10.0.0.1")
-    assert len(settings.pings) == 1
-
-
-def test_host_name_is_accepted_with_a_warning() -> None:
-    (diagnostic,) = list_warnings(BASE + "ucast eth0 peer.example.org\n")
-    assert "looked up" in diagnostic.message
-
-
-def test_words_after_a_medium_are_ignored_with_a_warning() -> None:
-    (diagnostic,) = list_warnings(BASE + "ucast eth1 192.168.0.21  修改下ip\n")
-    assert (diagnostic.line, diagnostic.column, diagnostic.word) == (4, 26, "修改下ip")
-
-
 def test_repeated_option_warns() -> None:
     (diagnostic,) = list_warnings(BASE + "keepalive 1\nkeepalive 2\n")
     assert (diagnostic.line, "line 4" in diagnostic.message) == (5, True)
@@ -451,8 +346,3 @@ def test_text_of_a_diagnostic() -> None:
 
 def test_equal_times_are_fine_where_the_rule_says_less_or_more() -> None:
     assert parse(BASE + "deadtime 20\ninitdead 20\nwarntime 20\n").diagnostics == ()
-
-
-def test_words_after_the_loop_flag_are_ignored_with_a_warning() -> None:
-    (diagnostic,) = list_warnings(BASE + "mcast eth1 225.0.0.1 694 1 0 text\n")
-    assert (diagnostic.line, diagnostic.column, diagnostic.word) == (4, 30, "text")

@@ -10,8 +10,9 @@ from typing import Any
 
 import pytest
 from module_utils.daemon.config.model import Service
-from module_utils.daemon.core.node import Node, Reloaded
+from module_utils.daemon.core.node import Node
 from module_utils.daemon.core.ownership import BrokenInvariant, State
+from module_utils.daemon.core.reload import Reloaded
 from module_utils.daemon.protocol.clock import MS
 from module_utils.daemon.protocol.effects import (
     Announce,

@@ -27,16 +27,13 @@ from .agents import (
     AgentNotFoundError,
     AgentPaths,
     Status,
-    has_tasks,
-    read_main_pid,
-    read_status,
-    read_triggers,
     was_called,
 )
+from .service_record import ServiceRecord, derive_owned_state, derive_unowned_state, has_stopped, record_status
 
 if TYPE_CHECKING:
     from ...config.model import Service, Settings
-    from ..loop import Loop, Timer
+    from ..loop import Loop
 
 STOP_RETRIES = 10
 STOP_RETRY_NS = 1 * SECOND
@@ -49,7 +46,6 @@ SLOW_STATUS_NS = 5 * SECOND
 
 #: A unit that fails its health check has so long to stop, before it is killed.
 HUNG_STOP_S = 0.5
-_PRESENT = (Status.RUNNING, Status.CHANGING, Status.LEFTOVER)
 
 
 @dataclass(frozen=True)
@@ -71,29 +67,6 @@ ServiceStep = Union[Task, Pause, Permission]
 Operation = Generator[ServiceStep, Optional[Outcome], Optional[str]]
 
 
-@dataclass
-class _Record:
-    service: Service
-    state: ServiceState = ServiceState.UNCHECKED
-    owned: bool = False
-    busy: bool = False  # a start or a stop is under way
-    busy_since: int = 0  # when that began, or a status call of the monitor that had not ended by then (ns)
-    operations: int = 0  # counts them, to tell whether a status call is still current
-    stop_failed: bool = False  # and it has been running ever since
-    changing_ns: int = 0  # the time in which systemd was starting or stopping it, less the time in which it ran
-    checking_since: int | None = None  # a status call of the monitor is under way
-    triggers: tuple[str, ...] = ()  # as the last status call has named them
-    last_unit: Agent | None = None  # the unit in which it was last seen with processes
-    main_pid: str = ""
-    is_stateless: bool = False  # before its start, its status has exited with 0 and said nothing
-    timer: Timer | None = None
-    on_allowed: Callable[[], None] | None = None
-
-    def may_run(self) -> bool:
-        """Return whether the service was started here, and has not been seen to end."""
-        return self.owned and self.state not in (ServiceState.MISSING, ServiceState.DEAD)
-
-
 class Services:
     """All configured services, and owned ones that are no longer configured."""
 
@@ -113,7 +86,7 @@ class Services:
         self._save = save
         self._log = log
         self._agent_paths: AgentPaths | None = None
-        self._records: dict[str, _Record] = {}
+        self._records: dict[str, ServiceRecord] = {}
         self._configured: frozenset[str] = frozenset()
         self._interval_ns = 0
         self._monitoring = False
@@ -248,7 +221,7 @@ class Services:
             facts = {"group": key, "service": strip_arguments(service.label()), "detail": outcome.describe()}
             self._log(Level.INFO if outcome.ok else Level.WARNING, "service-started-again", facts)
 
-    def _kill_unit(self, record: _Record, unit: Agent) -> Generator[Task, Outcome | None, None]:
+    def _kill_unit(self, record: ServiceRecord, unit: Agent) -> Generator[Task, Outcome | None, None]:
         """Begin the stop before the kill, so that systemd does not start the unit again."""
         self._set_state(record, ServiceState.CHANGING)
         stop = self._get_agent_paths().build_task(replace(unit, triggers=record.triggers), "stop", 0)
@@ -256,7 +229,7 @@ class Services:
         if outcome is None or not outcome.ok:
             yield replace(stop, argv=build_kill_command(unit.path))
 
-    def _start_service(self, key: str, record: _Record) -> Operation:
+    def _start_service(self, key: str, record: ServiceRecord) -> Operation:
         facts = {"group": key, "service": strip_arguments(record.service.label())}
         try:
             agent = self._resolve_agent(record)
@@ -270,7 +243,7 @@ class Services:
         if outcome.error.startswith(REFUSED) and record.may_run():
             self._set_state(record, ServiceState.KEPT if record.stop_failed else ServiceState.RUNNING)
             return None
-        status = _read_status(record, agent, outcome)
+        status = record_status(record, agent, outcome)
         record.is_stateless = status is Status.ASSUMED and (record.is_stateless or not record.owned)
         if status is Status.RUNNING:
             record.owned = True
@@ -296,7 +269,7 @@ class Services:
         self._set_state(record, ServiceState.DEAD if record.owned else ServiceState.STOPPED)
         return f"{facts['service']} start: {outcome.describe()}"
 
-    def _stop_service(self, key: str, record: _Record, is_needed: Callable[[], bool]) -> Operation:
+    def _stop_service(self, key: str, record: ServiceRecord, is_needed: Callable[[], bool]) -> Operation:
         label = strip_arguments(record.service.label())
         facts = {"group": key, "service": label}
         try:
@@ -321,11 +294,11 @@ class Services:
             is_trusted = outcome.ok and not agent.is_unit() and not self.recovery_enabled
             status = Status.STOPPED
             if not is_trusted:
-                status = _read_status(record, agent, (yield from self._call_agent(record, agent, "status")))
+                status = record_status(record, agent, (yield from self._call_agent(record, agent, "status")))
             # A script that has once reported a stop that did not happen is believed only with a status.
             is_exit_code_wrong |= outcome.ok and status is Status.RUNNING
             is_unproven = is_exit_code_wrong and status is Status.UNKNOWN
-            if not is_unproven and _has_stopped(outcome, status, owned=record.owned):
+            if not is_unproven and has_stopped(outcome, status, owned=record.owned):
                 self._mark_stopped(record)
                 code = "service-stopped" if outcome.ok else "service-not-lsb"
                 self._log(Level.INFO if outcome.ok else Level.WARNING, code, {**facts, "detail": outcome.describe()})
@@ -341,7 +314,7 @@ class Services:
         self._mark_stuck(record)
         return f"{label} stop: {detail}" + (f". {CLOUD_ADVICE}" if is_exit_code_wrong and not agent.is_unit() else "")
 
-    def _call_agent(self, record: _Record, agent: Agent, action: str) -> Generator[Task, Outcome | None, Outcome]:
+    def _call_agent(self, record: ServiceRecord, agent: Agent, action: str) -> Generator[Task, Outcome | None, Outcome]:
         self._calls += 1
         outcome = yield self._get_agent_paths().build_task(
             replace(agent, triggers=record.triggers), action, self._calls
@@ -350,12 +323,12 @@ class Services:
 
     # --- the monitor --------------------------------------------------------------------------------------
 
-    def _schedule_check(self, record: _Record, delay_ns: int) -> None:
+    def _schedule_check(self, record: ServiceRecord, delay_ns: int) -> None:
         if record.timer is not None:
             record.timer.cancel()
         record.timer = self._loop.call_at(self._loop.now() + delay_ns, partial(self._check_status, record))
 
-    def _check_status(self, record: _Record) -> None:
+    def _check_status(self, record: ServiceRecord) -> None:
         record.timer = None
         if self._records.get(record.service.label()) is not record:
             return
@@ -372,9 +345,7 @@ class Services:
             return
         agent = self._find_agent(record)
         if agent is None:
-            self._set_state(
-                record, _derive_owned_state(record, Status.UNKNOWN) if record.owned else ServiceState.ABSENT
-            )
+            self._set_state(record, derive_owned_state(record, Status.UNKNOWN) if record.owned else ServiceState.ABSENT)
             self.publish()
             return
         self._calls += 1
@@ -382,18 +353,18 @@ class Services:
         task = self._get_agent_paths().build_task(agent, "status", self._calls, monitor=True)
         self._runner.run(task, partial(self._on_status_result, record, agent, record.operations))
 
-    def _on_status_result(self, record: _Record, agent: Agent, operations: int, outcome: Outcome) -> None:
+    def _on_status_result(self, record: ServiceRecord, agent: Agent, operations: int, outcome: Outcome) -> None:
         record.checking_since = None
         # A call that was not made is no reason to end a service. But a standby could not start it.
         is_refused = outcome.error.startswith(REFUSED)
         self.failures.record(agent.path, "status", outcome if is_refused else Outcome(0))
         if record.operations == operations and not is_refused:
-            self._apply_status(record, _read_status(record, agent, outcome))
+            self._apply_status(record, record_status(record, agent, outcome))
         elif record.operations == operations and not record.owned and record.state is not ServiceState.STRAY:
             self._set_state(record, ServiceState.ABSENT)
             self.publish()
 
-    def _apply_status(self, record: _Record, status: Status) -> None:
+    def _apply_status(self, record: ServiceRecord, status: Status) -> None:
         if status is not Status.CHANGING:
             record.changing_ns = max(0, record.changing_ns - self._interval_ns)
         elif record.changing_ns < CHANGING_LIMIT_NS:
@@ -402,16 +373,16 @@ class Services:
             status = Status.FAILED
         record.stop_failed = record.stop_failed and status is not Status.STOPPED
         self._set_state(
-            record, _derive_owned_state(record, status) if record.owned else _derive_unowned_state(record, status)
+            record, derive_owned_state(record, status) if record.owned else derive_unowned_state(record, status)
         )
         self.publish()
 
     # --- records ------------------------------------------------------------------------------------------
 
-    def _ensure_record(self, service: Service) -> _Record:
-        return self._records.setdefault(service.label(), _Record(service))
+    def _ensure_record(self, service: Service) -> ServiceRecord:
+        return self._records.setdefault(service.label(), ServiceRecord(service))
 
-    def _resolve_agent(self, record: _Record) -> Agent:
+    def _resolve_agent(self, record: ServiceRecord) -> Agent:
         """Raises AgentNotFoundError.
 
         A unit that was masked after its start has lost its ExecStop, but systemd still watches and ends its processes.
@@ -421,13 +392,13 @@ class Services:
             return record.last_unit
         return paths.find_agent(record.service)
 
-    def _find_agent(self, record: _Record) -> Agent | None:
+    def _find_agent(self, record: ServiceRecord) -> Agent | None:
         try:
             return self._resolve_agent(record)
         except AgentNotFoundError:
             return None
 
-    def _begin_operation(self, service: Service) -> _Record:
+    def _begin_operation(self, service: Service) -> ServiceRecord:
         record = self._ensure_record(service)
         # A restart gives a unit some time again, but not so much that the earlier restarts are forgotten meanwhile.
         record.busy = True
@@ -436,16 +407,16 @@ class Services:
         record.busy_since = self._loop.now() if record.checking_since is None else record.checking_since
         return record
 
-    def _mark_stopped(self, record: _Record) -> None:
+    def _mark_stopped(self, record: ServiceRecord) -> None:
         record.owned = record.stop_failed = False
         record.changing_ns = 0
         self._set_state(record, ServiceState.STOPPED)
 
-    def _mark_stuck(self, record: _Record) -> None:
+    def _mark_stuck(self, record: ServiceRecord) -> None:
         record.stop_failed = True
         self._set_state(record, ServiceState.STUCK)
 
-    def _set_state(self, record: _Record, state: ServiceState) -> None:
+    def _set_state(self, record: ServiceRecord, state: ServiceState) -> None:
         self._changed = self._changed or record.state is not state
         record.state = state
 
@@ -453,46 +424,3 @@ class Services:
         if self._agent_paths is None:
             raise RuntimeError("Services.configure() must be called first")
         return self._agent_paths
-
-
-def _read_status(record: _Record, agent: Agent, outcome: Outcome) -> Status:
-    if agent.is_unit() and outcome.ok:
-        record.triggers = read_triggers(outcome)
-        record.main_pid = read_main_pid(outcome)
-    status = read_status(agent, outcome)
-    if status is Status.RUNNING:
-        record.last_unit = agent if agent.is_unit() and has_tasks(outcome) else None
-    return status
-
-
-def _has_stopped(stop: Outcome, status: Status, *, owned: bool) -> bool:
-    """Return whether the service is known to have stopped. A killed stop call proves nothing, whatever the status."""
-    if status in _PRESENT:
-        return False
-    if stop.ok or not owned:
-        return True
-    return status is Status.STOPPED and stop.code is not None
-
-
-def _derive_owned_state(record: _Record, status: Status) -> ServiceState:
-    """Return the new state of a service that should run here, from the result of a status call."""
-    if record.stop_failed and record.state in (ServiceState.KEPT, ServiceState.UNKNOWN):
-        # Never DEAD: parts of it may run, and the next stop would count as done.
-        return ServiceState.KEPT if status in (Status.RUNNING, Status.ASSUMED) else ServiceState.UNKNOWN
-    if record.stop_failed:
-        return record.state
-    if status in (Status.STOPPED, Status.FAILED, Status.LEFTOVER):
-        # Once may be a restart by the operator: only the second time in a row is a failure.
-        is_repeated = record.state in (ServiceState.MISSING, ServiceState.DEAD)
-        return ServiceState.DEAD if is_repeated else ServiceState.MISSING
-    if status is Status.UNKNOWN:
-        return ServiceState.UNKNOWN
-    return ServiceState.CHANGING if status is Status.CHANGING else ServiceState.RUNNING
-
-
-def _derive_unowned_state(record: _Record, status: Status) -> ServiceState:
-    """Return the new state of a service that should not run here, from the result of a status call."""
-    is_stray = status in _PRESENT
-    if is_stray or (status is Status.UNKNOWN and record.state is ServiceState.STRAY):
-        return ServiceState.STRAY
-    return ServiceState.UNANSWERED if status is Status.UNKNOWN else ServiceState.STOPPED

@@ -10,9 +10,10 @@ from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
 from ....pipeline.errors import group_by_message
 from ..config.settings import LACKS_DISK, LAST_COPY, TLS, get_http_port, get_transport_port
+from ..config.view import NodeView
 from ..rules.node import WAITS_FOR_NODES, check_joined, describe_unassigned
 from ..rules.shards import BLOCKED
-from ..types import ElasticsearchCluster, NodeView, State
+from ..types import ElasticsearchCluster, State
 from .check import is_port_open, locate_setting
 
 _AT_ONCE = "All changed nodes restart at once, and clients are interrupted"

@@ -15,10 +15,11 @@ from ..config.addresses import is_data_node, is_master_eligible
 from ..config.render import CONFIG
 from ..config.schema import to_list
 from ..config.settings import ALLOCATION, EXCLUDED, LIMIT
+from ..config.view import NodeView
 from ..read.view import NO_VIEW
 from ..rules.node import check_stop, is_needed_for_quorum
 from ..rules.shards import MOVING
-from ..types import ElasticsearchCluster, Member, NodeView
+from ..types import ElasticsearchCluster, Member
 from . import bootstrap, gates
 from .check import is_secured, list_members
 from .clients import describe_object_effects, list_node_effects

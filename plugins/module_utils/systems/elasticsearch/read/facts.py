@@ -15,8 +15,9 @@ from ....host.start_programs import read_start_programs
 from ..config.files import describe_files
 from ..config.parser import find_errors, parse_settings
 from ..config.schema import to_list
+from ..config.view import NodeView, View
 from ..config.yaml_reader import YamlError, read_entries
-from ..types import FileError, Files, NodeState, NodeView, View
+from ..types import FileError, Files, NodeState
 from .local import Node, read_version
 from .slow import read_slow
 from .view import find_unreachable_members

@@ -12,9 +12,10 @@ from ....catalogue.rules.configs import CONFIG_INVALID
 from ..config.addresses import is_loopback_name, list_seeds, split_seed
 from ..config.files import describe_shared, locate
 from ..config.settings import SEED_HOSTS, get_roles, get_transport_port
+from ..config.view import NodeView
 from ..rules.exposure import list_exposures
 from ..rules.node import RENEW_CERTIFICATE, list_excluded
-from ..types import ElasticsearchMember, Files, NodeState, NodeView
+from ..types import ElasticsearchMember, Files, NodeState
 
 
 def list_members(state: NodeState) -> list[ElasticsearchMember]:

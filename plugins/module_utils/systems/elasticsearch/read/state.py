@@ -24,8 +24,9 @@ from ..config.settings import (
     compute_keepalive_ms,
     compute_longest_election_ms,
 )
+from ..config.view import NodeView
 from ..rules.node import check_joined
-from ..types import NodeView, State
+from ..types import State
 from . import by_hand
 from .facts import read_facts
 from .identity import read_identities

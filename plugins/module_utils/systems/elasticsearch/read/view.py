@@ -8,8 +8,8 @@ from urllib.parse import urlsplit
 
 from ....host.client import check_ports
 from ..config.upgrade import get_index_version
+from ..config.view import NodeView, View
 from ..rules import shards
-from ..types import NodeView, View
 from .api import ApiError, Client, Unreachable
 from .local import LOCAL_NODE, Node
 

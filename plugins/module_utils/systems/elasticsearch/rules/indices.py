@@ -10,7 +10,8 @@ from dataclasses import replace
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Rule
 from ....pipeline.errors import shorten_reasons
-from ..types import ElasticsearchFacts, ElasticsearchRule, UnassignedShard
+from ..config.view import UnassignedShard
+from ..types import ElasticsearchFacts, ElasticsearchRule
 from .node import WAITS_FOR_NODES, describe_unassigned, list_excluded
 from .shards import BLOCKED, NO_PLACE, VERSION
 from .views import is_down_on_purpose, list_best_view, list_hosts, list_joined

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable
 from ....pipeline.errors import shorten_reasons
 from ..config.schema import to_list
 from ..config.settings import ALLOCATION, EXCLUDED, LAST_COPY, LIMIT
-from ..types import NodeView, UnassignedShard, View
+from ..config.view import NodeView, UnassignedShard, View
 from .shards import BLOCKED, MOVING, NO_PLACE, STUCK
 
 WAITS_FOR_NODES = "the cluster serves no index, because it waits for more nodes"

@@ -8,7 +8,7 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any, TypedDict
 
 from ..config.settings import ALLOCATION, LIMIT
-from ..types import Placement, ShardSummary, UnassignedShard
+from ..config.view import Placement, ShardSummary, UnassignedShard
 
 #: a copy is on its way; no node may have it; only upgraded nodes may; a fault keeps it away
 MOVING = "moving"

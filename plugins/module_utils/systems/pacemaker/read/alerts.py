@@ -13,8 +13,9 @@ from xml.etree.ElementTree import Element
 from ....host.paths import open_regular_file
 from ....host.process import read_environment
 from ..config.cib.elements import get_id
+from ..config.facts import AgentReport
 from ..config.layout import DEFAULT_LOG_PATH
-from ..types import AgentReport, State
+from ..types import State
 
 _TAIL_BYTES = 8 * 2**20
 _LINE = re.compile(r"(?m)^\w+ +\d+ (\d\d):(\d\d):(\d\d)\S* \S+ +pacemaker-execd\b(.*)")

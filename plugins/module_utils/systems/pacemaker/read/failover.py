@@ -14,8 +14,9 @@ from ....host.unit_needs import list_program_needs, list_unit_needs
 from ....pipeline.errors import ValidationError
 from ..config.cib.elements import get_id, list_primitives
 from ..config.cib.group_agents import CHECK_AGENT
+from ..config.facts import Failover
 from ..config.nodes import get_own_name, is_banned, is_managed_here, list_available_nodes
-from ..types import Failover, State
+from ..types import State
 from .cli import Cli
 from .group_agents import list_agents, list_programs
 

@@ -21,11 +21,12 @@ from ..config.cib.schema import is_secret
 from ..config.cib.setup import Setup
 from ..config.corosync.file import hide_secret_lines
 from ..config.corosync.parser import ParseError, parse_config
+from ..config.facts import CibFacts, NodeFiles
 from ..config.layout import get_config_path, get_key_path
 from ..rules.catalogue import RULES
 from ..rules.fencing import list_unfenced_storage
 from ..rules.files import InCib
-from ..types import CibFacts, NodeFiles, State
+from ..types import State
 from .cli import NOT_INSTALLED, Cli
 from .root_commands import check_root_commands
 

@@ -14,8 +14,9 @@ from ....host.process import poll
 from ....programs.user_commands import ask_status_command
 from ..config.cib.elements import Primitive, list_primitives
 from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
+from ..config.facts import AgentReport
 from ..config.nodes import get_own_name
-from ..types import AgentReport, State
+from ..types import State
 
 STATE_DIR = "/run"
 #: for the first call to the provider, just after a start or a move

@@ -12,11 +12,12 @@ from ..config.corosync.options import find_node_line, list_fixed_keys
 from ..config.corosync.parser import Config as ParsedConfig
 from ..config.corosync.parser import Keys, Section, get_link_port, index_nodes, parse_config
 from ..config.databases import list_promoted, list_replicated
+from ..config.facts import NodeFiles
 from ..config.layout import get_config_path
 from ..config.nodes import get_own_name, list_available_nodes, list_own_addresses, list_resources_on
 from ..rules.exposure import list_exposures
 from ..rules.local import has_filesystem, may_run_later
-from ..types import Files, NodeFiles, PacemakerMember, State
+from ..types import Files, PacemakerMember, State
 
 #: They differ by design, or are compared as the nodelist.
 _NOT_SHARED = ("nodelist.", "totem.nodeid")

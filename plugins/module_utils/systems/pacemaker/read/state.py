@@ -28,12 +28,13 @@ from ..config.corosync.changes import COMPARED_SECTIONS
 from ..config.corosync.file import drop_inline_authkey, summarize_file
 from ..config.corosync.parser import parse_cmap
 from ..config.databases import list_promoted
+from ..config.facts import SlowFacts
 from ..config.layout import Layout, get_config_path, get_key_path
 from ..config.nodes import get_own_name, list_awaited_nodes
 from ..config.sbd.types import UNIT as SBD_UNIT
 from ..rules.databases import find_unpromotable
 from ..rules.gate import check_node
-from ..types import CorosyncState, Expectation, SlowFacts, State
+from ..types import CorosyncState, Expectation, State
 from .alerts import read_alerts
 from .cli import Cli, read_cib_from_disk
 from .failover import find_missing_files, simulate_failover

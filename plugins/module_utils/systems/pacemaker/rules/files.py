@@ -10,7 +10,8 @@ from typing import Optional
 
 from ....catalogue.finding import Finding, Refusal
 from ..config.cib.setup import Setup
-from ..types import CibFacts, Files, PacemakerFacts
+from ..config.facts import CibFacts
+from ..types import Files, PacemakerFacts
 from .node import name_hosts
 
 MANUAL = "Pacemaker Explained"

@@ -16,10 +16,11 @@ from ....catalogue.finding import Finding
 from ....pipeline.endings import refuse_endings
 from ....pipeline.errors import shorten_reasons
 from ....pipeline.plan import Plan, Step, Turn, add_packages
+from ..config.module_options import Connection
 from ..config.passwords import ADVISE_REVOKE, NO_PASSWORD
 from ..rules.spread import MAJORITY
 from ..rules.views import list_cluster_findings
-from ..types import Connection, Preparation, Preview, RedisCluster, State, TlsSwitch
+from ..types import Preparation, Preview, RedisCluster, State, TlsSwitch
 from . import refusals
 from .effects import describe_effects
 from .gates import (

@@ -12,13 +12,14 @@ from ....pipeline.rendered_files import format_location
 from ..config.acl import hash_password, parse_acl
 from ..config.desired import parse_desired_topology
 from ..config.facts import Design, Files, Place
+from ..config.module_options import Connection
 from ..config.parser import IncludeReader, parse_config
 from ..config.unit import parse_service
 from ..read.members import describe_member
 from ..rules.exposure import list_exposures
 from ..rules.files import convert_error, describe_files, describe_users, judge_files
 from ..rules.shards import RedisMember
-from ..types import Connection, InstanceConfig, NodeConfig, Params, Validation
+from ..types import InstanceConfig, NodeConfig, Params, Validation
 
 
 def list_planned_members(params: Params, node: NodeConfig, validation: Validation) -> list[RedisMember]:

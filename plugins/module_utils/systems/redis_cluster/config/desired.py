@@ -11,7 +11,7 @@ from dataclasses import dataclass, field
 from typing import Optional
 
 from ....pipeline.errors import ValidationError
-from ..types import Connection, Goal, NodeArgument
+from .module_options import Connection, Goal, NodeArgument
 
 REPAIRS = ("remove", "lose_data", "takeover", "merge_keys", "reset_copy")
 """Repairs that are made only if they are allowed by name."""

@@ -8,10 +8,11 @@ import ipaddress
 import time
 
 from ....pipeline.errors import ValidationError, raise_errors
-from ..types import Connection, Goal, NodeArgument, Params, RedisCluster, TlsArgument, Values
+from ..types import Params, RedisCluster, Values
 from .desired import REPAIRS, parse_desired_topology
 from .hosts import check_foreign, list_drained
 from .memory import LACKS_MEMORY
+from .module_options import Connection, Goal, NodeArgument, TlsArgument
 from .params import get_client_port
 from .passwords import choose_passwords
 from .targets import select_failovers

@@ -9,7 +9,7 @@ from typing import Optional
 
 from ....host.accounts import find_unit_account
 from ....pipeline.types import Arguments
-from ..types import Connection, TlsArgument
+from ..config.module_options import Connection, TlsArgument
 from .client_files import read_client_file
 from .resp import Credentials
 

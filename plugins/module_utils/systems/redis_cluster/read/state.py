@@ -24,11 +24,12 @@ from ..config.desired import DesiredTopology, Instance, parse_desired_topology
 from ..config.facts import Place
 from ..config.hosts import describe_stopped_by_hand
 from ..config.memory import MemoryState
+from ..config.module_options import Connection
 from ..config.replies import NodeLine, parse_nodes
 from ..rules import checks
 from ..rules.catalogue import RULES
 from ..rules.merge import build_topology
-from ..types import Connection, InstanceState, Layout, State
+from ..types import InstanceState, Layout, State
 from .arguments import build_credentials
 from .discovery import read_views
 from .found import find_foreign

@@ -9,11 +9,11 @@ from dataclasses import replace
 
 from .....pipeline.errors import ValidationError, raise_errors, suggest
 from ...config.desired import DesiredTopology
+from ...config.module_options import Goal
 from ...config.placement import Place, choose_masters, compute_fair_limit
 from ...config.slots import describe_slots
 from ...rules.checks import RUN_FIX, describe, find_majority_machine, find_unfinished_changes
 from ...rules.model import Member, Topology
-from ...types import Goal
 from .builder import Plan, PlanBuilder
 from .losses import check_reassigned_replicas
 from .repair import plan_repairs
