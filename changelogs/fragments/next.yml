@@ -100,6 +100,9 @@ bugfixes:
   - tomcat - the first run no longer warns that the balancers have no VIP. The next plan, verify and the check-up do.
 
 breaking_changes:
+  - >-
+    all roles - a node that 1.0.0 or 0.1.0 has set up is refused by runs, verbs and the uninstall. Uninstall it with its own version first, or upgrade
+    it with 2.0.0. The gate ``narrows-members`` is gone, so remove it from ``ha_accept``.
   - heartbeat - on EL, the default of ``heartbeat_hbctl_path`` is ``/usr/sbin/hbctl``, because ``sudo`` does not look in ``/usr/local``.
   - keepalived - on nodes with SELinux, the first run reloads keepalived. An own check that the policy has kept from running then begins to count.
   - drill - ``drill_log_reader`` no longer takes ``log4j``, ``juli`` and ``level``. Write ``any``, which now knows these logs.

@@ -37,7 +37,7 @@ from ..plugin_utils.runtime.ansible_internals import encrypt_with_vault, get_com
 from ..plugin_utils.runtime.ansible_version import refuse_old_ansible
 from ..plugin_utils.runtime.no_log import run_hidden
 from ..plugin_utils.systems import SYSTEMS
-from ..plugin_utils.variables.acceptance import check_accepted_names, check_removed_switches, read_acceptance
+from ..plugin_utils.variables.acceptance import check_accepted_names, read_acceptance
 from ..plugin_utils.variables.resolve import ROLES, find_misspelt, load_options, resolve_variables, to_builtin
 
 #: options of this run that the next commands need, too -> their names in Ansible
@@ -108,7 +108,6 @@ class ActionModule(ActionBase):
         options.update(ha_system={"type": "str"}, ha_accept={"type": "raw"})
         raise_errors(find_misspelt([name for name in self._variables if name.startswith(("ch", "ad", "ha_"))], options))
         values = resolve_variables(options, self._variables, self._templar.template)
-        raise_errors(check_removed_switches(["checkup"], self._variables, self._templar.template))
         if (system := values.get("ha_system")) and system not in READERS:
             raise ValidationError(f"ha_system: unknown system {suggest(system, READERS)}")
         settings = Settings(

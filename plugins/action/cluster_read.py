@@ -26,12 +26,11 @@ from ..plugin_utils.runtime.no_log import Result
 from ..plugin_utils.runtime.node_files import read_node_file
 from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.steps import prerequisites
-from ..plugin_utils.steps.footprints import build_footprint
+from ..plugin_utils.steps.footprints import build_footprint, refuse_old_version
 from ..plugin_utils.steps.lock import find_lock_error
 from ..plugin_utils.steps.results import HostResult, NodeResult
 from ..plugin_utils.steps.state import USUAL_PARTS, read_state
 from ..plugin_utils.steps.step import StepAction
-from ..plugin_utils.variables.acceptance import check_removed_switches
 from ..plugin_utils.variables.distributions import check_family, list_distribution_options
 from ..plugin_utils.variables.resolve import NODE_OPTIONS, find_misspelt, load_options, resolve_variables, to_builtin
 
@@ -76,6 +75,8 @@ class ActionModule(StepAction):
             if has_settings:
                 result["node"] = self._read_settings()
             result["params"] = self._parse_params(_opens_ports_for_first_start(result))
+            if not (self.is_verifying or self.others):
+                refuse_old_version(self, self.system.name, build_footprint(self.system, result))
         except ValidationError as error:
             return {**facts, "errors": list_messages(error)}
         if self.arguments["parts"]:
@@ -90,7 +91,6 @@ class ActionModule(StepAction):
         if "distribution" in self.system.facts:
             check_family(self.task_vars["ansible_facts"])
         roles = [self.system.name, *self.system.other_roles]
-        raise_errors(check_removed_switches(roles, self.task_vars, self._templar.template))
         options = load_options(roles)
         for message in find_other_variables(self.system.name, self.task_vars.get, options):
             print_warning(message)

@@ -77,9 +77,10 @@ from ansible_collections.steadfast.ha.plugins.module_utils.node import state as 
 from ansible_collections.steadfast.ha.plugins.module_utils.node.state_types import PlannedChange
 from ansible_collections.steadfast.ha.plugins.module_utils.node.types import State
 from ansible_collections.steadfast.ha.plugins.module_utils.node.uninstall import DIRECTORIES, plan_undo
-from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError, raise_errors
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.tools import Tools
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall import apply, record
+from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.old_versions import check_version
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.removal import Uninstall
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.types import Footprint, UninstallState
 
@@ -135,9 +136,9 @@ def _read_prerequisites(run: Run) -> State:
 def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_data: bool) -> UninstallState | StepResult:
     """Return the result of the module. Raises HostError, ValidationError and OSError."""
     recorded = record.read_record()
-    if entry := recorded.systems.get(system) or recorded.leftovers.get(system):
-        record.upgrade_entry(recorded, entry, footprint)
     if step == "secrets":
+        # No plan has read a node that has left.
+        raise_errors(check_version(system, footprint))
         leaving = recorded.systems[system].footprint if system in recorded.systems else footprint
         paths = apply.remove_secrets(run, system, leaving)
         return {"changed": bool(paths), "paths": paths}

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A daemon of 1.0.0 and one of this version are a pair, in network namespaces. Each test plays both directions."""
+"""A daemon of 2.0.0 and one of this version are a pair, in network namespaces. Each test plays both directions."""
 
 from __future__ import annotations
 
@@ -65,11 +65,11 @@ class MixedPair(Cluster):
 
 
 @pytest.fixture(params=list(CASES))
-def pair(request: pytest.FixtureRequest, tmp_path: Path, first_release: Path) -> Iterator[MixedPair]:
-    cluster = MixedPair(tmp_path, first_release, request.param)
+def pair(request: pytest.FixtureRequest, tmp_path: Path, former_release: Path) -> Iterator[MixedPair]:
+    cluster = MixedPair(tmp_path, former_release, request.param)
     try:
         cluster.join(*cluster.nodes)
-        assert [node.status()["version"].startswith("1.0.0") for node in cluster.nodes] == [True, False]
+        assert cluster.n1.status()["version"].startswith("2.0.0")
         yield cluster
     finally:
         cluster.close()

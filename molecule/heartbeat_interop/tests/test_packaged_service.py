@@ -24,7 +24,7 @@ PROCESS = (
     "awk '/open files/ {print $4}' limits; awk '/NoNewPrivs/ {print $2}' status"
 )
 IN_ITS_UNIT = ["nginx.service", "8192", "1"]
-#: how version 0.2.0 of the daemon started nginx
+#: starts nginx through its script, outside of its unit
 OLD_START = (
     "systemd-run --quiet --wait --collect --unit=heartbeat-agent-1-1.service --service-type=oneshot "
     "--property=KillMode=process -- /etc/init.d/nginx start"

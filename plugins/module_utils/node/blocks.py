@@ -10,7 +10,7 @@ from ..pipeline.rendered_files import format_mark
 
 BEGIN = "# BEGIN steadfast.ha.node"
 END = "# END steadfast.ha.node"
-#: Version 0.1 has other words after these.
+#: A block from the first versions has other words after these, until one of its lines changes.
 _BEGIN_PREFIX = "# BEGIN steadfast.ha"
 _END_PREFIX = "# END steadfast.ha"
 #: In front of those lines of the operator that our block replaces.

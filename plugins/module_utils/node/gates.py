@@ -23,11 +23,6 @@ REMOVES_OPENINGS = Gate(
     "The openings of the firewall would go beside a running cluster",
     "Unless your own rules admit them, the members no longer hear each other",
 )
-NARROWS_MEMBERS = Gate(
-    "narrows-members",
-    "A host of the play would lose the SSH trust or an opening that 1.0.0 gave it",
-    "It no longer reaches this node in that way",
-)
 ENABLES_SERVICE = Gate(
     "enables-cluster-service",
     "A service would start at boot again, beside the cluster",
@@ -53,7 +48,6 @@ GATES = (
     PAUSES_NETWORK,
     REMOVES_NAMES,
     REMOVES_OPENINGS,
-    NARROWS_MEMBERS,
     ENABLES_SERVICE,
     NETWORKS_OVERLAP,
     TRAFFIC_BLOCKED,

@@ -136,7 +136,7 @@ class SshWanted(TypedDict, total=False):
     clusters: dict[str, list[str]]
     #: members that have no key yet
     without_key: list[str]
-    #: missing in a record of 1.0.0, which may trust all hosts of a play
+    #: always true. The records of 2.0.0 have it, and would count as changed without it
     is_by_cluster: bool
 
 

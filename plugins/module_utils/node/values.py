@@ -14,7 +14,6 @@ from . import layout, member_ports, probes
 from .blocks import split_block
 from .change import get_recorded
 from .firewall_types import FirewallWanted, Probe
-from .former_members import check_lost_access, has_former_trust
 from .outgoing import check_outgoing
 from .prerequisites import disks, hosts, members, networks, trust, updates
 from .prerequisites.managers import list_devices
@@ -54,7 +53,7 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
             ],
             "own_disks": [wwid for names in recorded_disks for wwid in names.values()],
             "probes": host_probes,
-            "findings": [finding.to_data() for finding in (*blocked, *check_lost_access(cluster, host, wanted))],
+            "findings": [finding.to_data() for finding in blocked],
         }
     raise_errors(group_by_message(errors))
     return values
@@ -223,7 +222,7 @@ def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:
         "known_hosts": trust.build_known_hosts(known_hosts, complete, trusted),
         "clusters": clusters,
         "without_key": [identity.member for identity in identities if not identity.key],
-        "is_by_cluster": not (params["is_limited"] and has_former_trust(state)),
+        "is_by_cluster": True,
     }
 
 

@@ -13,7 +13,6 @@ import pwd
 import re
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field
-from fnmatch import fnmatchcase
 from pathlib import Path
 
 from ..host import network, systemd
@@ -48,7 +47,7 @@ class Entry:
     passwords: dict[str, str] = field(default_factory=dict)
     #: each user that existed -> the options of usermod that bring back its group, home and shell
     users: dict[str, list[str]] = field(default_factory=dict)
-    #: whether the role had set the system up before there was a record
+    #: whether the role had set the system up before there was a record, or the record was removed
     is_late: bool = False
     #: see ``Footprint.cluster_paths``
     is_foreign: bool = False
@@ -85,9 +84,14 @@ def read_record() -> Record:
         for entries in (content.get("systems", {}), content.get("leftovers", {})):
             for name, entry in entries.items():
                 entries[name] = Entry(**{**entry, "footprint": Footprint(**entry["footprint"])})
-        return Record(**content)
+        record = Record(**content)
     except (ValueError, TypeError, KeyError) as error:
         raise HostError(f"{RECORD_DIR}/record.json is damaged ({error}). Restore it, or remove it") from None
+    for entry in record.leftovers.values():
+        # The uninstall of 1.0.0 has left it. It claims whole directories, where the operator may have files, too.
+        if not entry.footprint.data_entries:
+            entry.footprint = dataclasses.replace(entry.footprint, package_paths=[])
+    return record
 
 
 def write_record(record: Record) -> None:
@@ -219,7 +223,6 @@ def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> l
         record.systems[system] = record.leftovers.pop(system, Entry())
         _read_first_state(run, record.systems[system], footprint)
     entry = record.systems[system]
-    upgrade_entry(record, entry, footprint)
     known = dataclasses.asdict(entry.footprint)
     declared = dataclasses.asdict(footprint)
     added = {key: [value for value in values if value not in known[key]] for key, values in declared.items()}
@@ -261,31 +264,6 @@ def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> l
         record.foreign_packages = sorted(set(installed) - brought)
         record.requested_packages += new.packages
     return [path for path in existing if not is_directory(path) and path not in expand(new.data)]
-
-
-def upgrade_entry(record: Record, entry: Entry, footprint: Footprint) -> None:
-    """Let an entry of 1.0.0 claim no more than the present footprint does. Changes only ``record`` and ``entry``.
-
-    That version has recorded whole directories, such as conf of a Tomcat, where the operator may have files, too.
-    """
-    known = dataclasses.asdict(entry.footprint)
-    declared = dataclasses.asdict(footprint)
-    keys = ("paths", "secrets", "package_paths")
-    present = {path: key for key in keys for path in declared[key]}
-    former = {path: key for key in keys for path in known[key] if path not in present and path not in entry.paths}
-    for pattern, key in former.items():
-        parts = [path for path in present if is_inside(path, pattern) or fnmatchcase(path, pattern)]
-        is_data = not known["data_entries"] and os.path.dirname(pattern) in known["data"] and is_directory(pattern)
-        if not parts and not is_data:
-            continue
-        known[key] = [path for path in known[key] if path != pattern]
-        for path in parts:
-            known[present[path]] = list(dict.fromkeys([*known[present[path]], path]))
-        parents = {pattern, *(str(parent) for path in parts for parent in Path(path).parents)}
-        record.new_directories += sorted(path for path in parents if is_inside(path, pattern) and is_directory(path))
-    for key in ("data_entries", "package_data", "shared_paths", "idle_units"):
-        known[key] = known[key] or declared[key]
-    entry.footprint = Footprint(**known)
 
 
 def _list_patterns(footprint: Footprint) -> list[str]:

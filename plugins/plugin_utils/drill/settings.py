@@ -23,7 +23,7 @@ from ...module_utils.pipeline.inventory.stacks import ALL, Stack, choose_stacks,
 from ...module_utils.pipeline.variables.controller import check_writable
 from ..runtime.ansible_internals import get_raw_variables
 from ..runtime.inventory import open_inventory
-from ..variables.acceptance import check_accepted_names, check_removed_switches, read_acceptance
+from ..variables.acceptance import check_accepted_names, read_acceptance
 from ..variables.resolve import find_misspelt, load_options, resolve_variables, to_builtin
 from .store import load_progress
 
@@ -121,7 +121,7 @@ class DrillVariables:
         variables = {**get_raw_variables(self._hostvars, node), **self._task_vars}
         template = self._templar.copy_with_new_env(available_variables=variables).template
         acceptance = read_acceptance(variables, template, self._extra_names)
-        raise_errors([*check_removed_switches(["drill"], variables, template), *check_accepted_names(acceptance.names)])
+        raise_errors(check_accepted_names(acceptance.names))
         return acceptance
 
     def find_stacks(self) -> list[Stack]:

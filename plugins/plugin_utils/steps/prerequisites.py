@@ -17,10 +17,8 @@ from ...module_utils.node.params import PlayInput, parse_params
 from ...module_utils.node.plan import list_packages
 from ...module_utils.node.request import list_requested
 from ...module_utils.node.types import NodeCluster, State
-from ...module_utils.pipeline.errors import raise_errors
 from ...module_utils.pipeline.types import Cluster, CommonValidation, Host, HostInput, Variables
 from ..runtime.ansible_internals import get_raw_variables, load_yaml_file
-from ..variables.acceptance import check_removed_switches
 from ..variables.distributions import check_family, list_distribution_options
 from ..variables.resolve import ROLES, load_options, resolve_variables, to_builtin
 from .checks import NodeChecker
@@ -41,7 +39,6 @@ def add_node_defaults(action: StepAction) -> None:
 def resolve_node_variables(action: StepAction) -> Variables:
     """Return the ``node_*`` variables by their full names. Raises ValidationError."""
     check_family(action.task_vars["ansible_facts"])
-    raise_errors(check_removed_switches(["node"], action.task_vars, action._templar.template))
     options = {**list_distribution_options(["node"]), **load_options(["node"])}
     return resolve_variables(options, action.task_vars, action._templar.template)
 

@@ -4,15 +4,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Sequence
 
 from ...module_utils.catalogue.acceptance import VARIABLE, Acceptance
 from ...module_utils.pipeline.errors import ValidationError
 from ...module_utils.pipeline.types import Variables
 from ...module_utils.pipeline.variables.acceptance import (
     check_names,
-    check_removed_switch,
-    list_removed_switches,
     parse_names,
 )
 from .resolve import to_builtin
@@ -35,15 +33,6 @@ def check_accepted_names(names: Sequence[str], usual_names: Collection[str] = ()
     from .catalogue import list_names  # noqa: PLC0415 # A run loads only its own system.
 
     return check_names(names, list_names())
-
-
-def check_removed_switches(roles: Iterable[str], variables: Variables, template: Template) -> list[str]:
-    """Return an error for each switch of these roles that ``ha_accept`` has replaced, if it is on."""
-    return [
-        error
-        for name in list_removed_switches(list(roles))
-        for error in check_removed_switch(name, _resolve(name, variables, template))
-    ]
 
 
 def _resolve(name: str, variables: Variables, template: Template) -> object:

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import sys
-import tarfile
 from pathlib import Path
 
 import pytest
@@ -18,10 +17,6 @@ from netns import Cluster, usable
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
-
-
-#: The daemon of the last version as it was released, for nodes that are not upgraded yet.
-LAST_VERSION = Path(__file__).parent / "releases" / "heartbeat-0.1.0.tar.xz"
 
 
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
@@ -39,14 +34,3 @@ def cluster(tmp_path: Path) -> Iterator[Cluster]:
     instance = Cluster(tmp_path)
     yield instance
     instance.close()
-
-
-@pytest.fixture
-def last_version(tmp_path: Path) -> dict[str, str]:
-    """The environment in which a node starts the daemon of the last version."""
-    directory = tmp_path / "last-version" / "module_utils"
-    with tarfile.open(LAST_VERSION) as archive:
-        archive.extractall(directory)
-    (directory / "heartbeat").rename(directory / "daemon")
-    (directory / "daemon" / "__main__.py").rename(directory / "daemon" / "hbctl.py")
-    return {"PYTHONPATH": str(directory.parent)}

@@ -87,21 +87,6 @@ def test_the_address_of_a_foreign_host_is_left_alone_until_it_is_free(cluster: C
     wait_for(lambda: len(cluster.holders(vip)) == 1, "taken", seconds=15, logs=cluster.logs)
 
 
-@pytest.mark.fault(
-    "A machine outside of the cluster has the VIP, and one node has the last version", "It is still reported"
-)
-def test_a_foreign_host_is_reported_beside_a_node_of_the_last_version(
-    cluster: Cluster, last_version: dict[str, str]
-) -> None:
-    cluster.configure()
-    put(cluster.client, f"{VIP}/24")
-    cluster.n1.start()
-    cluster.n2.start(last_version)
-    wait_for(lambda: cluster.n1.sees("n2", "active"), "n1 sees n2", logs=cluster.logs)
-    wait_for(lambda: codes(cluster.n1) == {"address-stranger"}, "reported", logs=cluster.logs)
-    assert cluster.mac(cluster.client) in cluster.n1.hbctl("status").stdout
-
-
 def test_a_foreign_host_is_ignored_if_configured_so_and_never_holds_up_a_takeover(cluster: Cluster) -> None:
     cluster.configure(extra="address_in_use take")
     put(cluster.client, f"{VIP}/24")

@@ -20,8 +20,6 @@ from module_utils.pipeline.planning.policy import judge_health, judge_plan, list
 from module_utils.pipeline.refusal import RefusalError, Verdict, format_refusal
 from module_utils.pipeline.variables.acceptance import (
     check_names,
-    check_removed_switch,
-    list_removed_switches,
     parse_names,
 )
 
@@ -149,12 +147,6 @@ def test_a_list_in_another_form_is_refused(value: object) -> None:
 def test_a_misspelt_name_gets_the_nearest() -> None:
     [error] = check_names(["single-link:x", "singel-link"], ["single-link"])
     assert "did you mean 'single-link'" in error
-
-
-@pytest.mark.parametrize(("value", "is_on"), [(True, True), ("yes", True), ([{}], True), (False, False), ([], False)])
-def test_an_old_switch_that_is_on_names_the_new_way(value: object, is_on: bool) -> None:
-    [name] = list_removed_switches(["keepalived"])
-    assert ["ha_accept" in error for error in check_removed_switch(name, value)] == [True] * is_on
 
 
 def test_a_difference_is_told_with_its_values_and_lines() -> None:

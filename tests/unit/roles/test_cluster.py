@@ -127,6 +127,7 @@ class CollectionCopy:
         # Without root, the directories of the test would be refused.
         record = self.root / "plugins/module_utils/uninstall/record.py"
         record.write_text(f"{record.read_text()}RECORD_DIR = '{directory}/record'\n{NO_RECORD}")
+        (directory / "record").mkdir()
         node_files = self.root / "plugins/modules/node_files.py"
         owners = iter((os.getuid(), os.getgid()))
         node_files.write_text(re.sub('"root"', lambda _match: f'"{next(owners)}"', node_files.read_text()))
@@ -182,14 +183,6 @@ def test_a_new_rule_shows_in_plan_verify_and_drills(tmp_path: Path, system: str)
     assert "fatal:" not in plan, plan
     for shown in (plan, verify.partition("fatal:")[2], drill.partition("fatal:")[2]):
         assert "the new rule sees it" in " ".join(shown.split()), output
-
-
-def test_a_switch_that_ha_accept_has_replaced_is_an_error_only_if_it_is_on(tmp_path: Path) -> None:
-    copy = CollectionCopy(tmp_path, "keepalived")
-    plays = [{**copy.role("main"), "vars": {"keepalived_allow_unsafe_change": is_on}} for is_on in (True, False)]
-    on, off = copy.run(plays, "--check").split("\nPLAY [")[1:]
-    assert re.search("keepalived_allow_unsafe_change no longer exists.*ha_accept", " ".join(on.split()))
-    assert "fatal:" not in off
 
 
 @pytest.mark.parametrize(

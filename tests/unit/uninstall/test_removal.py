@@ -127,34 +127,6 @@ def test_data_goes_only_on_request_and_backups_never(machine: Machine) -> None:
     assert set(machine.read()) == {"home/data/saved/rows"}
 
 
-@pytest.mark.parametrize(
-    ("former", "present", "of_role", "of_operator"),
-    [
-        ({"paths": ["conf"]}, {"paths": ["conf/web.xml"]}, "conf/web.xml", "conf/shop.p12"),
-        ({"package_paths": ["etc"]}, {"package_paths": ["etc/*.new"]}, "etc/a.new", "etc/synonyms.txt"),
-        ({"secrets": ["etc/7000.*"]}, {"secrets": ["etc/7000.acl"]}, "etc/7000.acl", "etc/7000.key"),
-        # an instance that the inventory no longer has
-        ({"paths": ["a/lib", "a/key"], "data": ["a"]}, {"data": ["b"], "data_entries": ["b/*"]}, "a/key", "a/lib/jar"),
-    ],
-)
-def test_what_a_record_of_1_0_0_claims_as_a_whole_keeps_the_files_of_others(
-    machine: Machine, former: dict[str, Any], present: dict[str, Any], of_role: str, of_operator: str
-) -> None:
-    machine.record(**former)
-    machine.write({of_role: "", of_operator: "mine"})
-    machine.record(**present)
-    machine.uninstall()
-    assert machine.read() == {of_operator: "mine"}
-
-
-def test_a_directory_of_such_a_record_goes_if_it_is_empty_and_so_does_a_former_version(machine: Machine) -> None:
-    machine.record(paths=["conf", "home-1"])
-    machine.write({"conf/deep/web.xml": "", "home-1/program": ""})
-    machine.record(paths=["conf/deep/web.xml", "home-2"])
-    machine.uninstall()
-    assert not machine.root.exists()
-
-
 def test_data_of_others_is_never_deleted(machine: Machine) -> None:
     machine.write({"srv/mine": "1"})
     machine.record(data=["srv", "data"], data_entries=["srv/*", "data/*"])

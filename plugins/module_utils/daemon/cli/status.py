@@ -18,9 +18,7 @@ if TYPE_CHECKING:
     import argparse
     from collections.abc import Sequence
 
-_ALIVE = ("active",)
 _GROUP_HEADERS = ("GROUP", "HOLDER", "STATE HERE", "SINCE", "PREFERRED", "ADDRESSES")
-_BAD_STATES = ("failed", "stuck")
 
 
 def add_parser(subparsers: Any) -> None:
@@ -65,31 +63,10 @@ def _print_status(args: argparse.Namespace) -> int:
 
 def compute_exit_code(report: dict[str, Any]) -> int:
     """Return the exit code for a status report: healthy, degraded or conflict."""
-    problems = report.get("problems")
-    if problems is None:
-        return _compute_legacy_exit_code(report)
+    problems = report["problems"]
     if any(problem["conflict"] for problem in problems):
         return CONFLICT
     return DEGRADED if problems else OK
-
-
-def _compute_legacy_exit_code(report: dict[str, Any]) -> int:
-    """Return the exit code for a report without a problem list. An older daemon sends that during an upgrade."""
-    groups = report["groups"]
-    if any(len(group.get("holders", ())) > 1 for group in groups):
-        return CONFLICT
-    duplicates = report.get("duplicates", ())
-    if any(item["conflict"] for item in duplicates):
-        return CONFLICT
-    held = all(group["holder"] is not None and group["state"] not in _BAD_STATES for group in groups)
-    is_consistent = not duplicates and not report.get("differences")
-    healthy = (
-        held
-        and is_consistent
-        and report["state"] == "active"
-        and all(peer["state"] in _ALIVE for peer in report["peers"])
-    )
-    return OK if healthy else DEGRADED
 
 
 def format_report(report: dict[str, Any]) -> str:

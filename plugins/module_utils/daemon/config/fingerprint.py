@@ -24,7 +24,7 @@ _PER_NODE = (
     "media", "logging", "env", "respawns", "realtime", "rtprio", "watchdog", "fences", "serials", "health_checks",
     "cloud_commands",
 )  # fmt: skip
-#: newer than version 0.1.0: left out while they have their default, so that its digests stay comparable
+#: left out while they have their default, so that the checksums stay those of 2.0.0
 _NEWER = (
     "take_used_addresses", "resource_timeout_ms", "watchdog", "fences", "serials", "monitor_interval_ms",
     "service_restarts", "reset_on_stop_failure", "network_answers_arp", "health_checks", "cloud_commands",

@@ -97,7 +97,7 @@ def _connect_and_send(client: socket.socket, request: dict[str, Any], runtime_di
 def _connect_for_status(client: socket.socket, runtime_directory: str) -> None:
     try:
         _connect(client, runtime_directory, ROOT_STATUS_SOCKET_NAME, 5.0)
-    except (AccessDenied, NotRunning):  # another user, or the daemon of an earlier version
+    except AccessDenied:  # another user than root
         _connect(client, runtime_directory, PUBLIC_SOCKET_NAME, 5.0)
 
 

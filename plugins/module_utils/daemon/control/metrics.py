@@ -243,11 +243,11 @@ def _add_checks(page: Exposition, status: Json) -> None:
 
 
 def _add_problems(page: Exposition, status: Json) -> None:
-    """Add the exit code of ``hbctl status`` and the problems. An older daemon without a problem list gets no code."""
-    problems = status.get("problems", ())
+    """Add the exit code of ``hbctl status`` and the problems."""
+    problems = status["problems"]
     exit_code = 4 if any(problem["conflict"] for problem in problems) else 1 if problems else 0
     text = "The exit code of 'hbctl status': 0 healthy, 1 degraded, 4 conflict."
-    page.add_family("hb_status_code", GAUGE, text, [({}, exit_code)] if "problems" in status else [])
+    page.add_family("hb_status_code", GAUGE, text, [({}, exit_code)])
     counts = Counter((problem["code"], problem["group"]) for problem in problems)
     samples = (({"code": code, "resource": key}, count) for (code, key), count in counts.items())
     page.add_family("hb_problems", GAUGE, "The problems that 'hbctl status' reports now.", samples)

@@ -124,7 +124,7 @@ class Telemetry:
             "started_unix_ms": self._started_ms,
             "status": status,
             "traffic": traffic,
-            # The metrics exporter of version 0.1 reads this key, also during an upgrade.
+            # The metrics exporter of 2.0.0 reads this key, also during an upgrade.
             "tally": self._stats.snapshot(self._loop.now()),
             "hooks": {**self._notifications.counts, "waiting": self._notifications.count_queued()},
             "times_ms": {

@@ -73,7 +73,7 @@ class ServiceTable:
         return [service.label() for service in group.services() if service.label() not in self._shared]
 
     def get_peer_state(self, peer: str, label: str) -> ServiceState | None:
-        """Return the state that a peer last reported. None: it reports no services (C daemon, version 0.2)."""
+        """Return the state that a peer last reported. None: it reports no services (a C daemon)."""
         states = self.peers.get(peer)
         return None if states is None else states.get(make_service_id(label), ServiceState.STOPPED)
 

@@ -17,7 +17,7 @@ from .net import rtnl
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
-#: In the runtime directory. Not "lock": earlier versions have left that file, and a user may have it open.
+#: In the runtime directory.
 LOCK_NAME = "daemon.lock"
 # Source: sock_diag(7), include/uapi/linux/unix_diag.h
 _NETLINK_SOCK_DIAG = 4

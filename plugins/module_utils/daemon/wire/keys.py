@@ -4,7 +4,7 @@
 
 Otherwise nodes would reject each other between two reloads, and both would take all groups. A waiting node sends a
 fingerprint of the new key in its status (``sy``). A peer has the key if it sends the same fingerprint, or signs with
-the key. C daemons and version 0.1 report no key, and are not waited for.
+the key. C daemons report no key, and are not waited for.
 """
 
 from __future__ import annotations

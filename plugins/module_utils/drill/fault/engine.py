@@ -218,8 +218,7 @@ def _close_undone_faults(state_dir: StateDirectory, entry: Record) -> None:
     """Mark the earlier faults that this one undoes as healed, so that their timers do not disturb the next drill."""
     for kind, arguments in entry["ends"]:
         for other in record.load_all(state_dir):
-            # A record of an older version has no unit.
-            values = {"unit": other.get("unit"), "target": other["target"]}
+            values = {"unit": other["unit"], "target": other["target"]}
             is_match = all(values.get(name) == value for name, value in arguments.items())
             if other["kind"] == kind and other["state"] in IN_FORCE and is_match:
                 with record.lock(state_dir, other["id"]):
@@ -249,9 +248,8 @@ def heal_fault(
         if errors:
             record.save(state_dir, entry)
             raise FaultError(f"fault {fault_id} is not healed: {'; '.join(errors)}")
-        # A record of an older version has no recovery.
         if recovers:
-            for step in entry.get("recovery", ()):
+            for step in entry["recovery"]:
                 with contextlib.suppress(FaultError):
                     execute_step(step)
         entry["state"] = "healed"

@@ -18,12 +18,12 @@ _PORT = re.compile(r"[0-9]{1,5}(-[0-9]{1,5})?")
 
 
 class _Marks(TypedDict, total=False):
-    #: the systems that it belongs to; version 0.1 did not record them
+    #: the systems that it belongs to; an upgraded node may have openings without them
     systems: list[str]
     #: whether its ports are closed to other sources even if the file is not exclusive
     is_closed: bool
     guard: Guard
-    #: see ``FirewallParams.cluster_names``; version 1.0 did not record it
+    #: see ``FirewallParams.cluster_names``; missing if it belongs to no single cluster
     cluster: str
 
 

@@ -80,24 +80,9 @@ def test_the_table_shows_holder_peer_link_and_the_last_move() -> None:
     assert "up 1 h 2 min" in text
 
 
-def group(**changes: Any) -> list[dict[str, Any]]:
-    return [{**NODE["groups"][0], **changes}]
-
-
-@pytest.mark.parametrize(
-    ("changes", "code"),
-    [
-        ({}, OK),
-        ({"state": "leaving"}, DEGRADED),
-        ({"groups": group(holder=None)}, DEGRADED),
-        ({"groups": group(state="failed")}, DEGRADED),
-        ({"peers": [{**NODE["peers"][0], "state": "dead"}]}, DEGRADED),
-        ({"groups": group(holders=["n1", "n2"])}, CONFLICT),
-        ({"groups": group(holders=["n1"])}, OK),
-    ],
-)
-def test_the_exit_code_is_the_verdict(changes: dict[str, Any], code: int) -> None:
-    assert compute_exit_code(complete(**changes)) == code
+@pytest.mark.parametrize(("conflicts", "code"), [((), OK), ((False,), DEGRADED), ((False, True), CONFLICT)])
+def test_the_exit_code_is_the_verdict(conflicts: tuple[bool, ...], code: int) -> None:
+    assert compute_exit_code(complete(problems=[{"conflict": conflict} for conflict in conflicts])) == code
 
 
 def test_the_status_line_has_state_groups_and_peers() -> None:

@@ -241,5 +241,3 @@ def test_the_page_has_the_problems_and_services_of_the_status(
     assert 'hb_service_state{resource="g",service="web",state="stopped"} 1' in page
     assert 'hb_service_state{resource="g",service="web",state="running"} 0' in page
     assert "hb_monitoring_paused 1" in page
-    del status["problems"]
-    assert ("hb_status_code", frozenset()) not in parse_samples(render_metrics({**numbers, "status": status}))

@@ -8,7 +8,7 @@ import copy
 import json
 import subprocess
 import sys
-from dataclasses import astuple, replace
+from dataclasses import astuple
 from pathlib import Path
 from typing import Any
 
@@ -17,7 +17,7 @@ from checkup_world import judge_states
 from heartbeat_pair import Pair
 from module_utils.daemon import __version__
 from module_utils.daemon.config.ha_cf import parse_ha_cf
-from module_utils.daemon.config.model import Address, Configuration, Group, Key, KeyRing, Method
+from module_utils.daemon.config.model import Configuration, Key, KeyRing, Method
 from module_utils.host.systemd import add_revision, parse_revision
 from module_utils.programs.sources import collect_sources
 from module_utils.systems.heartbeat.change import changes, validate
@@ -299,16 +299,6 @@ def test_split_brain_risks_of_key_and_link_changes(old: Any, new: Any, hazards: 
     found = changes.find_split_brain_risks(make_configuration(*old), make_configuration(*new))
     assert len(found) == hazards
     assert not any("secret" in sentence for sentence in found)
-
-
-def test_with_daemons_of_the_last_version_a_line_must_not_change_its_name() -> None:
-    group = Group("10.0.0.9/25", "a", (Address("10.0.0.9", 25),))
-    old = replace(make_configuration(ETH0, 1, (1, "secretx")), groups=(group,))
-    new = replace(old, groups=(replace(group, key="10.0.0.9/24"),))
-    assert changes.find_split_brain_risks(old, new, {"differences": []}) == []
-    assert changes.find_split_brain_risks(old, old, {}) == []
-    (hazard,) = changes.find_split_brain_risks(old, new, {})
-    assert "upgrade them first" in hazard
 
 
 def test_the_revision_tells_units_and_daemons_apart() -> None:

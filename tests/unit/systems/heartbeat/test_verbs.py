@@ -56,7 +56,7 @@ def test_verify_and_the_main_playbook_know_of_a_drain() -> None:
 def test_all_daemons_have_to_know_the_drain() -> None:
     pair = Pair()
     del pair.states["n2"]["status"]["drained"]
-    assert "n2 has an older daemon" in pair.get_refusal(verb="drain", node="n1")
+    assert "n2 speaks the protocol of Linux-HA" in pair.get_refusal(verb="drain", node="n1")
 
 
 def test_a_move_is_refused_before_a_failback() -> None:

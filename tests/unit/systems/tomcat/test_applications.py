@@ -94,7 +94,7 @@ def test_verify_fails_if_a_comparison_fails(tmp_path: Path) -> None:
     nodes = Nodes(tmp_path)
     nodes.comparisons = {"app1": "silent 192.0.2.12 4000"}
     assert verify() == ["sessions-not-copied:unknown"]
-    # a peer with the files of 1.0.0
+    # a peer that cannot compare
     nodes.comparisons = {"app1": "unable 192.0.2.12 4000"}
     assert verify() == []
     nodes.log = "SEVERE [org.apache.catalina.ha.session.DeltaManager] Unable\njava.io.NotSerializableException: a.B"

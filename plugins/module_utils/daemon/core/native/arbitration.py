@@ -23,7 +23,6 @@ class Candidate:
     * ``reachable``: it is heard on an interface that has carrier.
     * ``config_matches``: it defines the group as we do. Otherwise optional moves could repeat for ever.
     * ``held_ms``: how long it had held the group when it detected a second holder. None until it reports that.
-    * ``is_version_0_1``: it resolves conflicts by claim numbers and by its own file.
     * ``isolated``: it hears no node, while other nodes hear each other.
     * ``unstoppable``: a service of the group failed to stop there.
     * ``broken``: a service of the group is dead or absent there.
@@ -46,7 +45,6 @@ class Candidate:
     reachable: bool = True
     config_matches: bool = True
     held_ms: int | None = None
-    is_version_0_1: bool = False
     isolated: bool = False
     unstoppable: bool = False
     broken: bool = False
@@ -161,8 +159,6 @@ def outranks(peer: Candidate, me: Candidate) -> bool:
     """
     if peer.cannot_hear_us:
         return not peer.isolated
-    if peer.is_version_0_1 or me.is_version_0_1:
-        return _rank_by_claim(peer) > _rank_by_claim(me)
     if me.entry.to == peer.name or peer.entry.to == me.name:
         return me.entry.to == peer.name  # a planned move
     if _rank_holder(peer) != _rank_holder(me):
@@ -185,8 +181,6 @@ def has_claim_priority(peer: Candidate, me: Candidate) -> bool:
     them.
     """
     has_leftovers = (peer.entry.state is WireState.LEFTOVER, me.entry.state is WireState.LEFTOVER)
-    if peer.is_version_0_1:
-        return (has_leftovers[0], *_rank_by_claim(peer)) > (has_leftovers[1], *_rank_by_claim(me))
     return (has_leftovers[0], peer.entry.claim, me.name) > (has_leftovers[1], me.entry.claim, peer.name)
 
 
@@ -221,8 +215,3 @@ def _rank_holder(candidate: Candidate) -> tuple[bool, bool, bool, bool]:
         candidate.entry.state is WireState.STUCK,
         not candidate.links_stable,
     )
-
-
-def _rank_by_claim(candidate: Candidate) -> tuple[int, bool, int]:
-    """Return the sort key that version 0.1 uses for conflicts. The greater key wins."""
-    return candidate.entry.claim, candidate.preferred, -candidate.rank

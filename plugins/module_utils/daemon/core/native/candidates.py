@@ -67,7 +67,6 @@ class CandidateBuilder:
                 config_matches=self.views.has_same_group(view, key),
                 reachable=peer.is_reachable(context.carrier_lost),
                 held_ms=self.views.get_held_ms(view, key),
-                is_version_0_1=not view.extensions.digest,
                 isolated=self.views.is_isolated(view),
                 **context.services.get_group_condition(context.table.groups[key], peer.name),
             )
@@ -80,7 +79,7 @@ class CandidateBuilder:
         self, key: str, me: Candidate, others: tuple[Candidate, ...]
     ) -> tuple[Candidate, tuple[Candidate, ...]]:
         health = [self.context.health.get(key), *(self.views.get_health(self.views[peer.name], key) for peer in others)]
-        # A node with older files or an older daemon ignores checks. It would undo each move that they cause.
+        # A node with older files ignores checks. It would undo each move that they cause.
         is_shared = all(item.node is not Health.UNCHECKED for item in health)
         candidates = [
             replace(node, health=item.node if is_shared else node.health, relapsed=item.services is Health.RELAPSED)

@@ -50,7 +50,7 @@ class NativeDialect:
         self._views = PeerViews(context)
         self._pending = PendingGroups()
         self._claims: dict[str, int] = {}  # our own
-        self._reannouncer = Reannouncer(context, self._raise_claim)
+        self._reannouncer = Reannouncer(context)
         self._conditions = ConditionTracker(context)
         self._hold_times = HoldTimes(context, self._conditions.isolation)
         self._requests = OperatorRequests(context)

@@ -8,7 +8,7 @@
 * ``se=NODE:INCARNATION.VERSION,...``: the last state received from each live peer (the echo).
 * ``sg=GROUP:LETTER[CLAIM][FLAGS][>TARGET],...``: every group, except idle groups without flags.
 
-The extensions prevent two holders when nodes have different files or hear different peers. Version 0.1 ignores them.
+The extensions prevent two holders when nodes have different files or hear different peers.
 
 * ``sd=DIGEST``: the digest of the sender's configuration summary (:mod:`.config_summary`).
 * ``sm=...``: the summary. It is sent while a peer needs it, and periodically for peers that are not heard.
@@ -112,7 +112,7 @@ Stamp = tuple[int, int]  # (incarnation, version)
 
 @dataclass(frozen=True)
 class GossipExtensions:
-    """The fields that were added after version 0.1. ``digest`` is empty for a node of that version."""
+    """The fields from ``sd`` on. All are empty if a status has no valid ``digest``."""
 
     digest: str = ""
     summary: str = field(default="", compare=False)  # sending it again is not a change

@@ -19,11 +19,10 @@ _PRESENT = ADDRESSED | {WireState.LEFTOVER, WireState.RELEASING}
 
 
 class Reannouncer:
-    """Tracks other holders of our groups. ``raise_claim(key)`` makes our claim on a group the greatest."""
+    """Tracks other holders of our groups."""
 
-    def __init__(self, context: Context, raise_claim: Callable[[str], None]) -> None:
+    def __init__(self, context: Context) -> None:
         self._context = context
-        self._raise_claim = raise_claim
         self._other_holders: dict[str, set[str]] = {}
         self._next_announcement: dict[str, int] = {}
         self._contested: set[str] = set()  # another node has started these groups, and has not only kept addresses
@@ -73,8 +72,6 @@ class Reannouncer:
         if key in self._contested and not current:
             self._contested.remove(key)
             self._context.start_again(key)
-        if any(candidate.is_version_0_1 and candidate.entry.claim == me.entry.claim for candidate in holders):
-            self._raise_claim(key)  # with equal claims, version 0.1 decides by its own file
         if any(candidate.isolated for candidate in holders) and is_due(self._next_announcement.get(key, 0)):
             # An isolated peer cannot learn that it has lost and keeps announcing. So announce at each keepalive.
             self._next_announcement[key] = self._context.now + self._context.configuration.settings.keepalive_ms * MS

@@ -10,7 +10,7 @@ An answer is dropped after three unanswered probes in a row. An address that two
 so that the end of a conflict shows within a second.
 
 The addresses of peers are probed too, on every network. This finds the MAC addresses of peers that do not send them
-(the C daemon, or version 0.1).
+(the C daemon).
 """
 
 from __future__ import annotations

@@ -63,8 +63,6 @@ def read_state(
         problems += [f"not checked: {message}" for message in node.not_checked]
     data = read_identities([*node.data_dirs, PACKAGE_DATA])
     memory = read_memory_limit(read_text)
-    # Earlier versions of the role left only their unit.
-    joined_unit = node.unit.get("FragmentPath", "") if "/revision" in node.unit_text else ""
     interfaces = network.read_interfaces(node.run)
     addresses = [entry["address"] for entries in interfaces.values() for entry in entries if entry["scope"] == "global"]
     return {
@@ -84,7 +82,7 @@ def read_state(
         "snapshots": {},
         "is_foreign": bool(data and node.settings) and ROLE_MARK not in node.unit_text and not node.is_masked,
         "data": data,
-        "joined": service.joined_file if os.path.exists(service.joined_file) else joined_unit,
+        "joined": service.joined_file if os.path.exists(service.joined_file) else "",
         "service_name": service.service_name,
         "process": by_hand.find_process(node),
         "restart_error": by_hand.check_restart(node),

@@ -21,17 +21,13 @@ from ..config.status import (
 )
 
 
-def find_split_brain_risks(old: Configuration, new: Configuration, status: Optional[Status] = None) -> list[str]:
+def find_split_brain_risks(old: Configuration, new: Configuration) -> list[str]:
     """Return why nodes with the old and with the new configuration would not understand each other.
 
     During a rolling change, both configurations run. If they cannot talk, each side takes the other for dead, and both
-    take the addresses. ``status`` is the answer of the running daemon.
+    take the addresses.
     """
-    risks = [*_check_keys(old.keyring, new.keyring), *_check_links(old, new)]
-    # A daemon of version 0.1 identifies a group by the first word of its line.
-    if status is not None and "differences" not in status:
-        risks += _check_group_keys(old, new)
-    return risks
+    return [*_check_keys(old.keyring, new.keyring), *_check_links(old, new)]
 
 
 def list_new_targets(old: Configuration, new: Configuration) -> list[str]:
@@ -120,17 +116,6 @@ def _identify_link(medium: Medium) -> tuple[str, bool, str, int, str]:
     return type(medium).__name__, is_ipv6, medium.device, medium.port, medium.group if isinstance(medium, Mcast) else ""
 
 
-def _check_group_keys(old: Configuration, new: Configuration) -> list[str]:
-    old_keys = {address.ip: group.key for group in old.groups for address in group.addresses()}
-    return [
-        f"the daemons of version 0.1 that run now would not see that {old_keys[address.ip]} and {group.key} are the "
-        "same address: upgrade them first with this line as it was, and change the line in a second run"
-        for group in new.groups
-        for address in group.addresses()
-        if old_keys.get(address.ip, group.key) != group.key
-    ]
-
-
 def _list_groups_at_stake(new: Configuration, status: Status) -> list[GroupStatus]:
     """Return the groups of this node, and those of former members, which no run asks."""
     members = (status["node"], *new.settings.nodes)
@@ -169,8 +154,7 @@ def find_starting_services(new: Configuration, status: Status) -> list[str]:
         for group in status["groups"]
         for service in group.get("services", ())
     }
-    # A daemon of version 0.2.0 does not report its services.
-    held = [group for group in list_held_groups(status) if "services" in group]
+    held = list_held_groups(status)
     staying = [group for group in new.groups if any(_is_same_group(group, old) for old in held)]
     names = [strip_arguments(service.label()) for group in staying for service in group.services()]
     return list(dict.fromkeys(name for name in names if make_service_id(name) not in known))

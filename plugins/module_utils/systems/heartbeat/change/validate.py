@@ -162,7 +162,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         "boot_units": boot_units,
         "metrics_reasons": metrics_reasons,
         "stale_metrics": support.find_stale_metrics(config),
-        "split_brain_risks": find_split_brain_risks(*changes, status) if changes else [],
+        "split_brain_risks": find_split_brain_risks(*changes) if changes else [],
         "new_targets": list_new_targets(*changes) if changes else [],
         "former_members": _find_former_members(*changes, status) if changes else {},
         "removed_addresses": find_removed_addresses(new, status) if new and status else [],

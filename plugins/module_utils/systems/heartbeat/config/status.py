@@ -52,8 +52,8 @@ class ScriptFailure(TypedDict):
     unix_ms: int
 
 
-class _NewerGroupKeys(TypedDict, total=False):
-    """Keys that a daemon of version 0.2.0 does not report."""
+class _OptionalGroupKeys(TypedDict, total=False):
+    """Keys that the status of another daemon may lack, such as that of Linux-HA."""
 
     services: list[ServiceStatus]
     checks: list[CheckStatus]
@@ -61,7 +61,7 @@ class _NewerGroupKeys(TypedDict, total=False):
     failback_in_ms: Optional[int]
 
 
-class GroupStatus(_NewerGroupKeys):
+class GroupStatus(_OptionalGroupKeys):
     """One group, as this daemon sees it."""
 
     key: str
@@ -96,12 +96,11 @@ class Problem(TypedDict):
     node: str
 
 
-class _NewerKeys(TypedDict, total=False):
-    """Keys that older daemons do not report."""
+class _OptionalKeys(TypedDict, total=False):
+    """Keys that the status of Linux-HA lacks."""
 
     problems: list[Problem]
     duplicates: list[Duplicate]
-    differences: list[object]
     hooks: list[str]
     failed_scripts: list[ScriptFailure]
     #: a sentence for each hook that is not called
@@ -115,7 +114,7 @@ class _NewerKeys(TypedDict, total=False):
     standby: list[str]
 
 
-class Status(_NewerKeys):
+class Status(_OptionalKeys):
     """The keys of the answer that the role reads."""
 
     schema_version: int

@@ -29,7 +29,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     service = choose_vip({node: state["offers"] for node, state in query.states.items()}, query)
     state = query.states[service.holder]
     if not state["timers_ms"]:
-        raise ValidationError(f"The daemon on {service.holder} does not report its timers. Upgrade it")
+        raise ValidationError(f"The daemon on {service.holder} does not report its timers. Check it with hbctl status")
     groups = state["status"]["groups"]
     names = [
         entry["name"]

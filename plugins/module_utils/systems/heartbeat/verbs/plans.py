@@ -31,8 +31,8 @@ def plan_drain(cluster: HeartbeatCluster) -> Plan:
     if host in nodes.drained and not nodes.held[host]:
         return _build_plan(cluster, [], [], outcome)
     raise_errors(
-        f"{other} has an older daemon, or speaks the protocol of Linux-HA. Neither knows a drain. "
-        f"Upgrade with steadfast.ha.heartbeat, or run on {host}: systemctl disable --now heartbeat"
+        f"{other} speaks the protocol of Linux-HA, which knows no drain. "
+        f"Instead, run on {host}: systemctl disable --now heartbeat"
         for other, state in cluster.states.items()
         if state["running"] and "drained" not in state["status"]
     )

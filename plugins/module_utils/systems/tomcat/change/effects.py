@@ -74,15 +74,14 @@ def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
     ]
     if unserved := list(dict.fromkeys(unserved)):
         yield f"no answer for {', '.join(unserved[:2])}{' and more' if unserved[2:] else ''}"
-    # A record of an earlier version has no rules.
-    rules = {(page["port"], page["path"], *page["names"]): page.get("access_rules") for page in pages}
+    rules = {(page["port"], page["path"], *page["names"]): page["access_rules"] for page in pages}
     for page in config["expected"]["balancer"]["pages"]:
         if page["access_rules"] and rules.get((page["port"], page["path"], *page["names"])) not in (
             None,
             page["access_rules"],
         ):
             yield f"other access rules on port {page['port']}: they may get 401 or 403"
-    rewrites = {(page["port"], page["path"], *page["names"]): page.get("rewrite_checksum") for page in pages}
+    rewrites = {(page["port"], page["path"], *page["names"]): page["rewrite_checksum"] for page in pages}
     for page in config["expected"]["balancer"]["pages"]:
         if rewrites.get((page["port"], page["path"], *page["names"])) not in (None, page["rewrite_checksum"]):
             yield f"other rewrite rules on port {page['port']}: they may be sent elsewhere"

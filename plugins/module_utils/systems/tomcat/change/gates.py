@@ -194,7 +194,7 @@ def check_reported_members(
         unchecked = [name for name in unchecked if name not in rollout.list_successors()]
     for name in unchecked:
         text = f"no list of members from {name}, so the stop of a Tomcat may lose session writes"
-        remedy = "Look for /.steadfast in its log. After an upgrade of the role, the list comes with a restart"
+        remedy = "Look for /.steadfast in its log"
         yield MEMBERS_UNKNOWN.refuse("", text, remedy, subject=name)
 
 

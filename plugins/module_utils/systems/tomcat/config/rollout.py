@@ -129,7 +129,7 @@ class Rollout:
         return [name for batch in self.batches if any(map(is_found_unit, batch.remove)) for name in batch.start]
 
     def reports_members(self, name: str) -> bool:
-        """Return whether an instance reports its members now. One from an earlier version of the role does not."""
+        """Return whether an instance reports its members now. One that the role has not made does not."""
         return name in self._restarted or (name in self.instances and self.instances[name]["membership"] is not None)
 
     def find_workers(self, balancer: str, ids: Collection[str]) -> dict[str, WorkerUse]:

@@ -61,8 +61,7 @@ def read_balancer(
     else:
         state["running"] = True
         state["pages"] = expected["pages"]
-        # A record of an earlier version lacks it.
-        state["has_unverified_sites"] = expected.get("has_unverified_sites", False)
+        state["has_unverified_sites"] = expected["has_unverified_sites"]
         usable = _ask_workers(expected, parsed.workers, all_members, absent, state)
         _request_pages(run, parsed.workers, usable, addresses, state)
     unreachable = [

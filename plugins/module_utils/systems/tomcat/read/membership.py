@@ -31,7 +31,7 @@ def _read_file(base: str, pid: int) -> str:
 
 
 def read_request_key(base: str, pid: int) -> str:
-    """Return the key for which an instance compares its sessions, or ''. One that 1.0.0 has set up has none."""
+    """Return the key for which an instance compares its sessions, or ''."""
     match = re.search(r"(?m)^key ([0-9a-f-]{36})$", _read_file(base, pid))
     return match[1] if match else ""
 

@@ -314,7 +314,4 @@ def read_record(path: str) -> Optional[Expected]:
         record: Expected = json.loads(read_text(path))
     except ValueError:
         return None
-    # An earlier version of the role did not record them.
-    record.setdefault("peers", [])
-    record.setdefault("fixed_variables", {})
     return record

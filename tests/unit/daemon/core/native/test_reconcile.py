@@ -114,15 +114,6 @@ def test_a_weak_holder_yields_despite_its_hold_time(weak: dict[str, Any]) -> Non
     assert not outranks(first, second)
 
 
-def test_a_node_of_the_last_version_is_judged_by_its_own_rules() -> None:
-    """Version 0.1 compares the claim, the preferred node and the order of the node lines."""
-    first = candidate("n1", N.HELD, 3, held_ms=1)
-    second = candidate("n2", N.HELD, 3, held_ms=9, is_version_0_1=True)
-    assert not outranks(second, first)
-    assert outranks(replace(second, preferred=True), replace(first, preferred=False))
-    assert outranks(candidate("n2", N.HELD, 4, is_version_0_1=True), first)
-
-
 def test_leftovers_go_before_claims() -> None:
     assert has_claim_priority(candidate("n2", N.LEFTOVER), candidate("n1", N.CLAIMING, 9))
     assert has_claim_priority(candidate("n1", N.CLAIMING, 1), candidate("n2", N.CLAIMING, 1))

@@ -155,7 +155,7 @@ def test_no_host_is_foreign_before_the_peers_are_known(kit: Any) -> None:
 
 
 def test_a_foreign_host_is_detected_if_a_peer_sends_no_mac(kit: Any) -> None:
-    """A C daemon, or version 0.1: the host has asked the network for it."""
+    """A C daemon: the host has asked the network for it."""
     node = kit.start_node()
     node.handle(kit.build_event("n2", kit.build_status("up")), MS)
     event = build_report(node, THEIRS, FOREIGN_MAC)
