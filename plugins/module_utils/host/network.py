@@ -34,7 +34,6 @@ class Link(TypedDict, total=False):
     address: str
     link_type: str
     flags: list[str]
-    operstate: str
     mtu: int
     master: str
     addr_info: list[_IpAddress]

@@ -65,6 +65,16 @@ class PlayInput(TypedDict):
     client_ports: object
 
 
+class _NetworkEntry(TypedDict, total=False):
+    name: str
+    addresses: list[str]
+    ports: list[str]
+    mode: str
+    mtu: int
+    gateway: str
+    dns: list[str]
+
+
 class _FirewallNeeds(TypedDict, total=False):
     """What a system says about its traffic, beside its openings."""
 
@@ -241,7 +251,7 @@ def _parse_networks(host_input: HostInput) -> NetworkParams:
     return {"networks": networks, "cluster_address": address}
 
 
-def _parse_network(variable: str, entry: Variables, default_mode: str) -> Network:
+def _parse_network(variable: str, entry: _NetworkEntry, default_mode: str) -> Network:
     if not entry["addresses"]:
         raise ValidationError(f"{variable} {entry['name']}: needs at least one address")
     if entry.get("mtu"):

@@ -10,8 +10,8 @@ from collections import Counter
 from collections.abc import Iterable
 from pathlib import Path
 
-LIMIT = 128
-DRILL_LIMIT = 25
+LIMIT = 120
+DRILL_LIMIT = 10
 #: The drill and the daemon are counted by themselves.
 ELSEWHERE = ("module_utils/drill/", "module_utils/daemon/", "/drill_")
 UNTYPED = re.compile(r"\b(?:dict|Mapping|MutableMapping)(?:\[str, (?:Any|object)\]|\b(?![\[(]))")

@@ -16,7 +16,7 @@ from ..profile import ModuleCall
 from ..report.arguments import FaultTime
 from .series import format_title
 from .steps import Cluster, PlannedStep
-from .types import CONTROLLER, Assessment, Drill, NodeFacts, Progress, Settings
+from .types import CONTROLLER, Drill, NodeFacts, Progress, Settings
 
 
 class Phase(Enum):
@@ -92,7 +92,6 @@ class Machine:
     #: the hosts that have yet to answer in this phase
     pending: list[str] = field(default_factory=list)
     round: Round = field(default_factory=Round)
-    assessment: Assessment = field(default_factory=Assessment)
     clocks: dict[str, Clock] = field(default_factory=lambda: {CONTROLLER: Clock(offset_ns=0, uncertainty_ns=0)})
     about: dict[str, str] = field(default_factory=dict)
     #: the cluster when it last had no fault, and when the present drill began

@@ -135,7 +135,6 @@ class Links:
         self._implicit: frozenset[Medium] = frozenset()
         self._own_ips: frozenset[str] = frozenset()
         self._recently_sent: deque[bytes] = deque(maxlen=_RECENT_DATAGRAMS)
-        self.looped_back = 0
         self._senders: dict[Medium, _Sender] = {}
         self._receivers: dict[_ReceiverKey, Receiver] = {}
         self._index: dict[str, int] = {}
@@ -348,7 +347,6 @@ class Links:
 
     def _handle_datagram(self, device: str, data: bytes, source: str) -> str | None:
         if data in self._recently_sent:  # broadcasts come back to their sender: not worth decoding
-            self.looped_back += 1
             return None
         return self._on_datagram(data, device, source)
 

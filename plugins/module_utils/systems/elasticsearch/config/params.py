@@ -7,7 +7,7 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Sequence
-from typing import Any, Optional
+from typing import Any, Optional, TypedDict
 
 from ....node.firewall_types import Opening
 from ....pipeline.errors import check_single_line, check_unique, raise_errors, suggest
@@ -41,6 +41,14 @@ _IN_UNIT = {
 }
 
 
+class _SourceVariables(TypedDict):
+    install: str
+    home: str
+    source: dict[str, str]
+    plugins: list[dict[str, str]]
+    repository_key_fingerprint: str
+
+
 def parse_params(host_input: HostInput) -> Params:
     """Return the checked variables of one host. Raises ValidationError."""
     variables = _normalize_variables(host_input.variables)
@@ -48,7 +56,11 @@ def parse_params(host_input: HostInput) -> Params:
     errors += _check_service(select_keys(ServiceOptions, variables))
     errors += [error for key in _LISTS for error in check_unique(f"elasticsearch_{key}", variables[key])]
     errors += [error for key in _ONE_LINE for error in check_single_line(f"elasticsearch_{key}", variables[key])]
-    errors += _check_sources(variables) + check_extra_settings(variables["config"]) + _check_security(variables)
+    errors += (
+        _check_sources(select_keys(_SourceVariables, variables))
+        + check_extra_settings(variables["config"])
+        + _check_security(variables)
+    )
     version = parse_version(variables["version"] or "9.0.0")
     errors += [f"elasticsearch_node_roles: {error}" for error in check_roles(variables["node_roles"], version)]
     raise_errors(errors)
@@ -206,7 +218,7 @@ def _check_service(service: ServiceOptions) -> list[str]:
     return errors
 
 
-def _check_sources(variables: Variables) -> list[str]:
+def _check_sources(variables: _SourceVariables) -> list[str]:
     """Return the errors in the url, file and checksum of the program and of each plugin."""
     errors = check_unique("elasticsearch_plugins", [plugin.get("name") for plugin in variables["plugins"]])
     sources = {f"plugins {item.get('name')}": item for item in variables["plugins"] if set(item) != {"name"}}

@@ -7,6 +7,7 @@ from __future__ import annotations
 import base64
 import re
 from collections.abc import Sequence
+from typing import TypedDict
 
 from ....daemon.config.authkeys import parse_authkeys
 from ....host.files import FileEntry
@@ -30,6 +31,13 @@ _NOT_IN_HA_CF = (
 )  # fmt: skip
 
 
+class _SecretVariables(TypedDict):
+    key: str
+    extra_keys: list[dict[str, str]]
+    fence_devices: list[dict[str, str]]
+    notify_files: list[dict[str, str]]
+
+
 def parse_params(host_input: HostInput) -> Params:
     """Return the checked variables. Raises ValidationError with all errors."""
     variables = host_input.variables
@@ -38,7 +46,7 @@ def parse_params(host_input: HostInput) -> Params:
             *check_members("heartbeat", host_input),
             *_check_files(variables),
             *_check_installation(variables),
-            *_check_hooks(variables),
+            *_check_hooks(variables["notify_hooks"], variables["notify_files"]),
         ]
     )
     config_dir = variables["config_dir"].rstrip("/")
@@ -61,7 +69,7 @@ def parse_params(host_input: HostInput) -> Params:
         "open_ports": _list_open_ports(variables["firewall_openings"]) if opens_ports else None,
         "present_key": find_signing_secret(present_authkeys),
         "present_authkeys": present_authkeys,
-        "secrets": _list_secrets(variables),
+        "secrets": _list_secrets(select_keys(_SecretVariables, variables)),
         "present_ha_cf": present if keep_config else "",
         "has_foreign_authkeys": bool(present_authkeys) and MARK not in present_authkeys,
         "keep_config": keep_config,
@@ -134,9 +142,9 @@ def _check_installation(variables: Variables) -> list[str]:
     return errors
 
 
-def _check_hooks(variables: Variables) -> list[str]:
+def _check_hooks(hooks: Sequence[dict[str, str]], files: Sequence[dict[str, str]]) -> list[str]:
     errors = []
-    for hook in variables["notify_hooks"]:
+    for hook in hooks:
         variable = f"heartbeat_notify_hooks {hook['name']}"
         if not _HOOK_NAME.fullmatch(hook["name"]):
             errors.append(f"{variable}: a name may have only letters, digits, '-' and '_', and may end in .sh or .py")
@@ -144,7 +152,7 @@ def _check_hooks(variables: Variables) -> list[str]:
             errors.append(f"{variable}: needs either src or content")
     return errors + [
         f"heartbeat_notify_files {file['name']}: has to be the name of a file, without a directory"
-        for file in variables["notify_files"]
+        for file in files
         if not _FILE_NAME.fullmatch(file["name"])
     ]
 
@@ -164,7 +172,7 @@ def _list_open_ports(openings: Sequence[Opening]) -> list[str]:
     return [str(port) for entry in ports for port in (entry if isinstance(entry, list) else [entry])]
 
 
-def _list_secrets(variables: Variables) -> list[str]:
+def _list_secrets(variables: _SecretVariables) -> list[str]:
     return [
         variables["key"],
         *(key["secret"] for key in variables["extra_keys"]),

@@ -6,8 +6,8 @@ from __future__ import annotations
 
 import ipaddress
 import re
-from collections.abc import Iterator, Mapping
-from typing import Union
+from collections.abc import Iterator, Mapping, Sequence
+from typing import TypedDict, Union
 
 from ....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors, suggest
 from ....pipeline.inventory.members import check_members
@@ -35,6 +35,17 @@ _EVENTS = (*EVENTS, "any")
 _TRACK_LISTS = ("track_interfaces", "track_scripts", "track_files", "track_processes", "track_bfds")
 
 
+class _VersionedInstance(TypedDict):
+    version: int
+    addresses: list[dict[str, str]]
+
+
+class _VirtualServer(TypedDict, total=False):
+    ip: str
+    fwmark: int
+    group: str
+
+
 def parse_params(host_input: HostInput) -> Params:
     """Return the checked variables. Raises ValidationError."""
     variables = host_input.variables
@@ -55,7 +66,8 @@ def parse_params(host_input: HostInput) -> Params:
         for instance in variables["instances"]
         for entry in [*instance["addresses"], *instance["excluded_addresses"]]
     ]
-    raise_errors([*check_unique("keepalived_instances", vips), *_check_lvs(variables)])
+    groups = [group["name"] for group in variables["virtual_server_groups"]]
+    raise_errors([*check_unique("keepalived_instances", vips), *_check_lvs(variables["virtual_servers"], groups)])
     passwords = [instance["auth"].get("password", "") for instance in variables["instances"]]
     role_params = select_keys(RoleParams, variables)
     return {
@@ -154,7 +166,7 @@ def _check_string(where: str, key: str, text: str, is_keyword_value: bool) -> li
     return check_single_line(where, text)
 
 
-def _list_versions(instance: Variables) -> set[int]:
+def _list_versions(instance: _VersionedInstance) -> set[int]:
     """Return the VRRP versions that an instance uses. IPv6 has only version 3 (RFC 5798)."""
     return {3 if ":" in entry["ip"] else instance["version"] for entry in instance["addresses"]} or {2}
 
@@ -215,9 +227,8 @@ def _check_sections(variables: Variables) -> Iterator[str]:
             yield f"keepalived_scripts {script['name']}: give either service or command"
 
 
-def _check_lvs(variables: Variables) -> Iterator[str]:
-    groups = [group["name"] for group in variables["virtual_server_groups"]]
-    for number, server in enumerate(variables["virtual_servers"], 1):
+def _check_lvs(servers: Sequence[_VirtualServer], groups: Sequence[str]) -> Iterator[str]:
+    for number, server in enumerate(servers, 1):
         where = f"keepalived_virtual_servers entry {number}"
         if sum(server.get(key, "") != "" for key in ("ip", "fwmark", "group")) != 1:
             yield f"{where}: give exactly one of ip, fwmark and group"

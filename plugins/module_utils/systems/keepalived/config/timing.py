@@ -24,6 +24,15 @@ HEALTH_CHECK_DEFAULTS = {"interval": 2, "timeout": 1.5, "fall": 3}
 _RESTART_S = 2
 
 
+class _Script(TypedDict, total=False):
+    """The keys of an entry of ``keepalived_scripts`` that decide how fast it fails."""
+
+    service: str
+    interval: float
+    timeout: float
+    fall: int
+
+
 class Bounds(TypedDict):
     """Milliseconds from a fault until any backup has taken over."""
 
@@ -70,7 +79,7 @@ def _compute_health_check_s(check: Mapping[str, float]) -> float:
     return compute_health_check_s(math.ceil(values["interval"]), values["timeout"], values["fall"])
 
 
-def _compute_check_s(script: Variables) -> float:
+def _compute_check_s(script: _Script) -> float:
     """Return the seconds that an entry of ``keepalived_scripts`` takes to fail: its runs, and its timeout."""
     interval = float(script.get("interval") or SCRIPT_INTERVAL_S)
     default_timeout = max(interval, _RESTART_S) if script.get("service") else interval

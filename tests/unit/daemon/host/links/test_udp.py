@@ -94,7 +94,6 @@ def test_lines_for_one_device_share_a_receiver_and_each_sends(bench: Bench, port
 def test_our_own_datagram_is_not_decoded_when_it_comes_back(bench: Bench, port: int) -> None:
     bench.links.open([Ucast("lo", "127.0.0.2", port)], LO, {}, OWN)
     bench.links.send(b"mine")
-    bench.run_until(lambda: bench.links.looped_back == 1)
     send_datagram(port, b"theirs")
     bench.run_until(lambda: bench.heard)
     assert bench.heard == [(b"theirs", "lo")]
