@@ -74,7 +74,7 @@ def test_a_container_is_refused_before_anything_is_installed(guest: Guest) -> No
 
 def test_a_missing_watchdog_and_a_file_system_are_refused(guest: Guest) -> None:
     checksum = guest.run(f"mkfs.ext4 -q {USED} && sha256sum {USED}")
-    output = play(guest, WATCHDOG_ALONE, fails=True, node_watchdog_module="", pacemaker_sbd_watchdog="/dev/watchdog7")
+    output = play(guest, {"pacemaker_sbd_enabled": True, "pacemaker_sbd_watchdog": "/dev/watchdog7"}, fails=True)
     assert "/dev/watchdog7 does not exist" in output
     assert f"{USED} has ext4" in play(guest, WITH_DISK, fails=True, pacemaker_sbd_devices=[BLANK, USED])
     assert guest.run(f"sha256sum {USED}") == checksum
@@ -108,8 +108,10 @@ def test_sbd_is_switched_on_again_and_gets_another_timeout(guest: Guest) -> None
 
 
 def test_an_uninstall_leaves_no_sbd_and_resets_nothing(guest: Guest) -> None:
+    """Without a disk, sbd also resets a node whose Pacemaker has not ended cleanly."""
+    change(guest, WATCHDOG_ALONE)
     boot_id = read_boot_id(guest)
-    play(guest, WITH_DISK, "pacemaker_uninstall", ha_confirm="yes")
+    play(guest, WATCHDOG_ALONE, "pacemaker_uninstall", ha_confirm="yes")
     time.sleep(2 * TIMEOUT_S)
     assert read_boot_id(guest) == boot_id
     assert guest.run("pgrep -a sbd; command -v sbd; find /etc/systemd /etc/default -name 'sbd*'") == ""

@@ -144,7 +144,8 @@ def test_the_remedy_of_the_checkup_works_with_sudo(example: Example) -> None:
     setting = "config set maxmemory 32mb"
     run_with_sudo(example, "db1", printed.replace("7000", port).replace("cluster nodes", setting))
     [command] = list_commands()
-    assert run_with_sudo(example, "db1", command) == "OK"
+    # Before that, sudo may warn of the host name.
+    assert run_with_sudo(example, "db1", command).splitlines()[-1] == "OK"
     assert list_commands() == []
 
 

@@ -75,6 +75,11 @@ def _stop_units(uninstall: Uninstall, patterns: Sequence[str]) -> None:
         systemd.mark_stop(unit)
         run(["timeout", str(_STOP_TIMEOUT_S), "systemctl", "stop", unit])
         if list_running(run, [unit]):
+            if watchdogs := list_running(run, uninstall.entry.footprint.watchdog_units):
+                raise HostError(
+                    f"{unit} does not stop, and {watchdogs[0]} would reset this node if it were killed. "
+                    f"See what it waits for in 'journalctl -u {unit}', end that, and run again"
+                )
             run(["systemctl", "kill", "--signal=KILL", unit])
             systemd.systemctl(run, "stop", unit)
     for pattern in patterns:

@@ -26,6 +26,8 @@ class Footprint:
     units: Sequence[str] = ()
     #: These stop after ``units`` have stopped on all nodes.
     last_units: Sequence[str] = ()
+    #: While one of these runs, a unit that does not stop is not killed: that would reset the machine.
+    watchdog_units: Sequence[str] = ()
     #: Those of ``units`` that may serve other things, too. If one ran before, it is reloaded and not stopped.
     shared_units: Sequence[str] = ()
     #: Where others configure ``shared_units``. With a foreign file there, these stay, too.

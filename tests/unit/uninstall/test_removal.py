@@ -9,7 +9,7 @@ import json
 import os
 import stat
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -110,6 +110,21 @@ def test_a_former_daemon_that_was_stopped_since_stays_stopped(machine: Machine) 
     machine.running.clear()
     machine.uninstall()
     assert not machine.running
+
+
+@pytest.mark.parametrize("is_watched", [True, False])
+def test_a_unit_that_does_not_stop_is_killed_unless_that_resets_the_machine(machine: Machine, is_watched: bool) -> None:
+    machine.record(units=["web.service"], watchdog_units=["sbd.service"])
+    machine.running |= {"web.service", *(["sbd.service"] if is_watched else [])}
+    uninstall = machine.open()
+    # The stop with a time limit has no effect.
+    uninstall = replace(uninstall, run=lambda command: machine.run(["true"] if command[0] == "timeout" else command))
+    if is_watched:
+        with pytest.raises(HostError, match="sbd.service would reset this node"):
+            apply.stop_system(uninstall)
+    else:
+        apply.stop_system(uninstall)
+    assert ("web.service" in machine.running) == is_watched
 
 
 def test_data_goes_only_on_request_and_backups_never(machine: Machine) -> None:

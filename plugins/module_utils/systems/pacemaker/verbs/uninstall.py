@@ -58,6 +58,7 @@ def describe_footprint(_variables: object, params: Params, config: Optional[Conf
         units=[services["pacemaker"]],
         # No Pacemaker may see that a node is lost.
         last_units=[*(services[name] for name in ("qdevice", "corosync", "pcsd")), "pcsd-ruby.service"],
+        watchdog_units=[SBD_UNIT],
         # logd is of cluster-glue. sbd stops with corosync, and must never be killed: that resets the node.
         package_units=["logd.service", *([SBD_UNIT, "sbd_remote.service"] if params["sbd_enabled"] else [])],
         # of the fence agent for multipath
