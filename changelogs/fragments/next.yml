@@ -161,3 +161,4 @@ minor_changes:
   - pacemaker - ``pacemaker_cib_template`` names a template with CIB XML, for bundles, tickets and all else that the variables cannot say.
   - pacemaker - meta attributes, defaults and properties may have your own names. ``ha_accept`` accepts a near miss as ``misspelt-option``.
   - pacemaker - the keys of Pacemaker Remote and ``fence_xvm`` are distributed. See ``pacemaker_remote_key`` and ``pacemaker_fence_xvm_key``.
+  - docs - each system has one short page for the first day, with a picture. Topics that few need have pages of their own.

@@ -21,8 +21,6 @@ RULES = ROOT / "docs" / "reference" / "rules.md"
 
 #: markup of Ansible's documentation: one argument, in which a backslash protects what would end it, and itself
 MARKUP = re.compile(r"\b(?P<kind>[BCEIMOPUV]|RV)\((?P<inner>(?:\\.|[^\\)])+)\)")
-#: the section of a guide with which the reference page begins
-COMMON_VARIABLES = re.compile(r"## The ten variables that most people need\n\n(?:\|.*\n)+")
 
 Spec = dict[str, Any]
 
@@ -124,8 +122,7 @@ def render_page(role: Path) -> str:
         f"[The guide](../{guide}) shows how to use this role.\n"
     )
     more = [] if role.name == "checkup" else template_docs.format_section(role.name)
-    common = COMMON_VARIABLES.findall((ROOT / "docs" / guide).read_text(encoding="utf-8"))
-    return "\n".join([head, *common, render_tables(read_entry_points(role)), *more])
+    return "\n".join([head, render_tables(read_entry_points(role)), *more])
 
 
 def render_index() -> str:

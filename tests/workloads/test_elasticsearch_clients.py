@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The recipes of docs/systems/elasticsearch.md with the official client, the vendor's tools and Debian's exporter."""
+"""The recipes of Elasticsearch's pages with the official client, the vendor's tools and Debian's exporter."""
 
 from __future__ import annotations
 
@@ -23,14 +23,14 @@ from steadfast_examples import ROOT, Example, read_elasticsearch_password
 from steadfast_verbs import has_changed, open_example, run_verb
 
 pytestmark = pytest.mark.logged
-PAGE = (ROOT / "docs/systems/elasticsearch.md").read_text(encoding="utf-8")
+PAGES = "".join(page.read_text(encoding="utf-8") for page in sorted(ROOT.glob("docs/systems/elasticsearch-*.md")))
 ELASTIC = ["elastic", read_elasticsearch_password()]
 SHOP = ["shop", "hidden-example-2"]
 
 
 def read_block(language: str, word: str) -> str:
-    """Return the first block of code on the page that has a word."""
-    return next(block for block in re.findall(rf"(?s)```{language}\n(.*?)```", PAGE) if word in block)
+    """Return the first block of code on the pages that has a word."""
+    return next(block for block in re.findall(rf"(?s)```{language}\n(.*?)```", PAGES) if word in block)
 
 
 VARIABLES = {

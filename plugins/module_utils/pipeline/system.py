@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The interface of a system: one function for each step of the pipeline.
 
-``docs/systems/cluster.md`` explains the steps. Two of them are modules that run on each node:
+``docs/architecture.md`` explains the steps. Two of them are modules that run on each node:
 
 * ``SYSTEM_info`` takes ``wait`` (seconds), ``parts``, ``salt`` and the result of ``build_state_arguments``. It returns
   the state.

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Faults that operators have reported, on real servers. docs/systems/redis-cluster-repair.md describes them."""
+"""Faults that operators have reported, on real servers. docs/systems/redis-cluster-repair.md has their repairs."""
 
 from __future__ import annotations
 

@@ -34,7 +34,7 @@ BLOCK = re.compile(r"(?ms)^ *```(\w*)\n(.*?)^ *```")
 ROLES = [path.name for path in (ROOT / "roles").iterdir()]
 PREFIXES = tuple(f"{name}_" for name in (*ROLES, "ha"))
 SYSTEMS = ("heartbeat", "keepalived", "pacemaker", "redis_cluster", "elasticsearch", "tomcat")
-SECTIONS = ["Set up", "Verify", "Drill", "Day two", "Replace a template", "Troubleshoot"]
+SECTIONS = ["Set up", "Verify", "Drill", "Day two", "Troubleshoot"]
 PLAYBOOK_OPTIONS = {
     "-i",
     "-e",
@@ -187,8 +187,13 @@ def test_a_mistake_is_found(block: str) -> None:
 
 
 @pytest.mark.parametrize("system", SYSTEMS)
-def test_the_page_of_a_system_follows_its_life_and_each_section_begins_with_a_command(system: str) -> None:
+def test_the_page_of_a_system_has_all_for_the_first_day(system: str) -> None:
     text = (ROOT / "docs" / "systems" / f"{system}.md").read_text(encoding="utf-8")
-    assert re.findall(r"(?m)^## (.+)", text) == re.findall(r"(?m)^## (.+)\n\n```console\n\$ ", text) == SECTIONS
+    introduction, *sections = text.split("\n## ")
+    *tasks, troubles = sections
+    assert [section.partition("\n")[0] for section in sections] == SECTIONS
+    assert re.search(rf"!\[.+\]\(\.\./images/topology-{system}\.svg\)", introduction)
+    assert all("\n$ ansible-playbook " in task for task in tasks)
+    assert troubles.count("\n\n**") == 3
     verbs = [path.stem for path in ROOT.glob(f"playbooks/{system}_*.yml") if "ha_verb" in path.read_text()]
     assert [verb for verb in verbs if f"steadfast.ha.{verb}" not in text] == []

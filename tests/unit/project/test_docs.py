@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The docs are correct: links and the named tests exist."""
+"""The docs are correct: each link leads somewhere, and they stay short."""
 
 from __future__ import annotations
 
@@ -15,7 +15,14 @@ import rule_docs
 ROOT = Path(__file__).resolve().parents[3]
 SYSTEMS = sorted(path.stem.removesuffix("_member") for path in ROOT.glob("plugins/action/*_member.py"))
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").rglob("*.md"))]
-LINK = re.compile(r"\]\((?!https?:)([^)#\s]+)(#[^)\s]+)?\)")
+OTHER_PAGES = [ROOT / "SECURITY.md", *sorted(ROOT.glob("roles/*/README.md")), *sorted(ROOT.glob("examples/*/*.md"))]
+LINK = re.compile(r"\]\((?!https?:)([^)#\s]*)(#[^)\s]+)?\)")
+POINTER = re.compile(r"(?<![\w/])(docs/[a-z/_-]+\.md)(#[\w-]+)?")
+#: what ``make docs``, ``make bench`` and ``make figures`` write from the code or from a run
+GENERATED = re.compile(r"docs/(reference/|reports/|bench/|(tested|performance|drills/matrix|daemon/faults)\.md)")
+HAND_WRITTEN = [page for page in ROOT.glob("docs/**/*.md") if not GENERATED.match(str(page.relative_to(ROOT)))]
+MOST_WORDS_OF_A_SYSTEM = 1200
+MOST_WORDS_IN_ALL = 50_000
 
 
 def list_anchors(page: Path) -> set[str]:
@@ -24,17 +31,22 @@ def list_anchors(page: Path) -> set[str]:
     return {"#" + re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in headings}
 
 
-@pytest.mark.parametrize("page", PAGES, ids=lambda page: str(page.relative_to(ROOT)))
+def is_dead(target: Path, heading: str) -> bool:
+    """Return whether a file, or its heading such as ``#set-up``, is missing."""
+    return not target.exists() or (bool(heading) and target.suffix == ".md" and heading not in list_anchors(target))
+
+
+def count_words(page: Path) -> int:
+    """Return the number of words, with those of code and the bars of tables."""
+    return len(page.read_text(encoding="utf-8").split())
+
+
+@pytest.mark.parametrize("page", [*PAGES, *OTHER_PAGES], ids=lambda page: str(page.relative_to(ROOT)))
 def test_no_link_is_dead(page: Path) -> None:
-    text = page.read_text(encoding="utf-8")
-    errors = []
-    for target, heading in LINK.findall(text):
-        target_path = (page.parent / target).resolve()
-        if not target_path.exists():
-            errors.append(f"no file {target}")
-        elif heading and target_path.suffix == ".md" and heading not in list_anchors(target_path):
-            errors.append(f"no heading {target}{heading}")
-    assert errors == []
+    links = LINK.findall(page.read_text(encoding="utf-8"))
+    assert [
+        target + heading for target, heading in links if is_dead(page.parent / (target or page.name), heading)
+    ] == []
 
 
 def test_the_page_equals_the_tests() -> None:
@@ -59,23 +71,27 @@ def test_other(): ...
         list(daemon_faults.parse_fault_marks(source.replace(', "Its peer takes over"', "")))
 
 
-def test_each_difference_names_its_test(project: Path) -> None:
-    files = [path for directory in ("tests", "molecule") for path in (project / directory).rglob("test_*.py")]
-    tests = {name for path in files for name in re.findall(r"\ndef (test_\w+)", path.read_text(encoding="utf-8"))}
-    lines = (project / "docs/daemon/differences.md").read_text(encoding="utf-8").splitlines()
-    rows = [[cell.strip() for cell in line.strip("|").split("|")] for line in lines if line.startswith("|")]
-    rows = [row for row in rows if row[0] not in ("Difference", "---")]
-    assert len(rows) > 50
-    assert [row[0] for row in rows if len(row) != 6 or not all(row)] == []
-    assert [row[-1] for row in rows if row[-1].strip("`") not in tests] == []
+def test_no_pointer_in_the_code_is_dead(own_files: list[Path]) -> None:
+    """Messages, comments and the changelog name pages by their path. Tests are left out, because they invent some."""
+    files = [path for path in own_files if path.parts[0] not in ("docs", "tests")]
+    pointers = [(path, *match) for path in files for match in POINTER.findall((ROOT / path).read_text(errors="ignore"))]
+    assert len(pointers) > 50
+    assert [(str(path), page + heading) for path, page, heading in pointers if is_dead(ROOT / page, heading)] == []
 
 
-@pytest.mark.parametrize("role", ["mod_jk", "node", *SYSTEMS])
-def test_a_page_begins_with_ten_variables_of_its_role(role: str) -> None:
-    [table] = role_docs.COMMON_VARIABLES.findall((ROOT / f"docs/systems/{role}.md").read_text(encoding="utf-8"))
-    names = set(re.findall(r"(?m)^\| `(\w+)`", table))
-    assert len(names) == 10
-    assert names <= set(role_docs.read_entry_points(ROOT / "roles" / role)["main"]["options"])
+def test_the_index_leads_to_each_hand_written_page() -> None:
+    index = ROOT / "docs" / "README.md"
+    linked = {index.parent / target for target, _heading in LINK.findall(index.read_text(encoding="utf-8"))}
+    assert [page.name for page in HAND_WRITTEN if page not in {index, *linked}] == []
+
+
+@pytest.mark.parametrize("system", SYSTEMS)
+def test_the_page_of_a_system_stays_short(system: str) -> None:
+    assert count_words(ROOT / "docs" / "systems" / f"{system}.md") <= MOST_WORDS_OF_A_SYSTEM
+
+
+def test_the_hand_written_pages_stay_short() -> None:
+    assert sum(map(count_words, HAND_WRITTEN)) <= MOST_WORDS_IN_ALL, "delete what a message or the reference says"
 
 
 def test_no_page_speaks_of_a_commit_or_of_a_goal() -> None:

@@ -26,8 +26,6 @@ from module_utils.systems.pacemaker.config.cib.merge import Scope, merge_cib
 from module_utils.systems.pacemaker.config.cib.setup import Setup
 from module_utils.systems.pacemaker.config.corosync.parser import parse_config
 from module_utils.systems.pacemaker.read.files import describe_cib
-from module_utils.systems.pacemaker.rules import cib, corosync
-from module_utils.systems.pacemaker.rules import fencing as fencing_rules
 from module_utils.systems.pacemaker.rules.files import InCib
 from module_utils.systems.pacemaker.system import PACEMAKER
 from module_utils.systems.pacemaker.types import Files
@@ -223,13 +221,6 @@ def test_warnings_about_corosync(rule: str | None, tmp_path: Path) -> None:
     cluster = examples.build_cluster(tmp_path, **COROSYNC_WARNINGS.get(rule or "", {}))
     findings = list_findings(PACEMAKER.rules, collect_planned_facts(PACEMAKER, cluster))
     assert {finding.name for finding in findings} == ({rule} if rule else set())
-
-
-def test_every_rule_over_the_files_and_every_gate_is_documented(project: Path) -> None:
-    pages = [project / f"docs/systems/pacemaker-{name}.md" for name in ("safety", "changes")]
-    text = "".join(page.read_text(encoding="utf-8") for page in pages)
-    rules = [*fencing_rules.RULES, *cib.RULES, *corosync.RULES]
-    assert [entry.name for entry in (*rules, *PACEMAKER.gates) if f"`{entry.name}`" not in text] == []
 
 
 @pytest.mark.parametrize(("address", "count"), [("localhost", 1), ("127.0.1.1", 1), ("10.0.0.1", 0)])

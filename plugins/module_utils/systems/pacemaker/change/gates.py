@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The reasons to refuse a step. ``docs/systems/pacemaker-changes.md`` explains what each protects."""
+"""The reasons to refuse a step. ``docs/reference/rules.md`` explains what each protects."""
 
 from __future__ import annotations
 

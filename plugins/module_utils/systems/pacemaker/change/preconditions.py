@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Refuses unsafe changes. docs/systems/pacemaker-changes.md explains what each precondition protects."""
+"""Refuses unsafe changes."""
 
 from __future__ import annotations
 

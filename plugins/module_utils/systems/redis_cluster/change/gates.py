@@ -260,8 +260,8 @@ def _find_impossible_changes(params: Params, instance: PlannedInstance, original
             "",
             f"{instance.server} can neither load nor replicate the data of {current or 'this instance'} (RDB format "
             f"{data_format})",
-            "Set redis_cluster_flavour and the version back. To undo an upgrade, see 'Roll back' in "
-            "docs/systems/redis_cluster.md",
+            "Set redis_cluster_flavour and the version back. To undo an upgrade, see "
+            "docs/systems/redis-cluster-changes.md#roll-back",
             subject=str(data_format),
         )
     if original and "reset_copy" not in params["allowed_repairs"]:
