@@ -12,9 +12,9 @@ import redis_world
 from first_examples import SYSTEMS
 from heartbeat_pair import Pair
 from keepalived_group import VIP, WEB, Group
+from module_utils.pipeline.endings import refuse_endings
 from module_utils.pipeline.inventory.clusters import Inventory
 from module_utils.pipeline.inventory.other_clusters import find_other_clusters
-from module_utils.pipeline.endings import refuse_endings
 from module_utils.pipeline.planning.assessment import decide_plan
 from module_utils.pipeline.refusal import RefusalError
 from module_utils.pipeline.types import OtherCluster, Request
