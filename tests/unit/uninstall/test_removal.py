@@ -120,7 +120,7 @@ def test_a_unit_that_does_not_stop_is_killed_unless_that_resets_the_machine(mach
     # The stop with a time limit has no effect.
     uninstall = replace(uninstall, run=lambda command: machine.run(["true"] if command[0] == "timeout" else command))
     if is_watched:
-        with pytest.raises(HostError, match="sbd.service would reset this node"):
+        with pytest.raises(HostError, match=r"sbd\.service would reset this node"):
             apply.stop_system(uninstall)
     else:
         apply.stop_system(uninstall)
