@@ -94,7 +94,7 @@ explain: venv ## Write down why a test has failed: make explain TEST=NAME CAUSE=
 	@$(TIERS) explain $(if $(filter-out 0,$(REMOVED)),--removed) -- "$${TEST:-}" "$${CAUSE:-}"
 
 ##@ Single checks and measurements
-.PHONY: lint ansible-lint unit plays rendered simulation soak fuzz bench compare-runs many-hosts workflows sanity format
+.PHONY: lint ansible-lint unit programs plays rendered simulation soak fuzz bench compare-runs many-hosts workflows sanity format
 lint: venv ## Style, types, YAML, shell, changelog
 	@$(TOOLS)/lint
 
@@ -106,7 +106,10 @@ PLAYS := tests/unit/roles $(addprefix tests/unit/,systems/pacemaker/test_role_pl
 	modules/test_mod_jk_worker.py)
 
 unit: venv ## Pure functions, recorded datagrams, the project's conventions
-	@$(PYTEST) $(SPREAD) -m "not slow" $(PLAYS:%=--ignore=%) tests/unit
+	@$(PYTEST) $(SPREAD) -m "not slow and not programs" $(PLAYS:%=--ignore=%) tests/unit
+
+programs: setup ## What we render or parse, tried with Pacemaker's tools, Apache and keepalived; our agents
+	@$(PYTEST) $(SPREAD) -m "programs and not slow" $(PLAYS:%=--ignore=%) tests/unit
 
 plays: setup ## Our roles, playbooks and modules, run by Ansible with stand-ins for what touches a machine: make plays [ANSIBLE=newest]
 	@venv=$$($(TOOLS)/other-ansible "$(STEADFAST_ANSIBLE)"); $$venv/bin/python -m pytest -q $(SPREAD) -m "not slow" $(PLAYS)

@@ -14,9 +14,9 @@ CHECK := lint unit
 TEST := $(CHECK) core-heartbeat
 INTEGRATION := $(addprefix integration-,daemon redis_cluster drill lab tomcat fault elasticsearch packages)
 DAEMON := simulation short-fuzz short-soak integration-daemon
-CI_TEST := $(TEST) ansible-lint short-plays simulation short-fuzz $(INTEGRATION:%=short-%) short-soak \
+CI_TEST := $(TEST) programs ansible-lint short-plays simulation short-fuzz $(INTEGRATION:%=short-%) short-soak \
 	$(addprefix core-,pacemaker keepalived redis_cluster) rehearsal-readme
-CONTROLLER := ansible-lint plays-oldest plays-newest rendered sanity site
+CONTROLLER := programs ansible-lint plays-oldest plays-newest rendered sanity site
 GATE := $(CHECK) $(CONTROLLER) workflows $(DAEMON) $(INTEGRATION) $(addprefix example-,readme site $(SYSTEMS)) \
 	$(addprefix rehearsal-,readme $(SYSTEMS)) rehearsals \
 	$(MAIN_SCENARIOS:%=oldest-%) $(MAIN_SCENARIOS:%=newest-%) core-heartbeat_interop matrix-sample \

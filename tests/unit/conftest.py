@@ -21,6 +21,12 @@ from c_recording import Recording, read_recording
 from module_utils.uninstall import record
 
 
+def pytest_itemcollected(item: pytest.Function) -> None:
+    """A test that needs Pacemaker's tools or Apache belongs to `make programs`."""
+    if {"pacemaker_programs", "local_apache"}.intersection(item.fixturenames):
+        item.add_marker("programs")
+
+
 def pytest_runtest_setup(item: pytest.Item) -> None:
     """`make check` works for any user. CI runs as root, and skips none of these."""
     if item.get_closest_marker("needs_root") and os.geteuid() != 0:

@@ -96,6 +96,7 @@ def run_keepalived(project: Path, directory: Path) -> Any:
     return dump.parse_dump(output)
 
 
+@pytest.mark.programs
 @pytest.mark.parametrize("last_lines", ["", "global_defs {\nvrrp_version 3\n}\n"])
 def test_the_parser_agrees_with_keepalived(project: Path, tmp_path: Path, last_lines: str) -> None:
     (tmp_path / "parts").mkdir()

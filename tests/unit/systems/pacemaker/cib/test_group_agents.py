@@ -121,6 +121,7 @@ class Pair:
         ({"unit": "app", "managed": "false"}, "a a a a", "a", ""),
     ],
 )
+@pytest.mark.programs
 def test_the_agent(
     parameters: dict[str, str], rounds: str, holders: str, kills: str, *, order: str, tmp_path: Path
 ) -> None:
@@ -154,6 +155,7 @@ def test_the_group_stays_if_the_peer_cannot_run_it(
 
 @pytest.mark.skipif(os.getuid() != 0, reason="needs root")
 @pytest.mark.parametrize(("change", "is_safe"), [("true", True), ("chmod o+w real/*", False)])
+@pytest.mark.programs
 def test_root_runs_only_what_the_plan_would_allow(change: str, is_safe: bool, tmp_path: Path) -> None:
     script = "mkdir real links; touch 'real/a b'; ln -s '../real/a b' links/next; ln -s $PWD/links/next program"
     subprocess.run(["sh", "-ec", f"umask 22; {script}; {change}"], cwd=tmp_path, check=True, timeout=60)
@@ -164,6 +166,7 @@ def test_root_runs_only_what_the_plan_would_allow(change: str, is_safe: bool, tm
 
 @pytest.mark.skipif(os.getuid() != 0, reason="needs root")
 @pytest.mark.parametrize("mode", [0o755, 0o757])
+@pytest.mark.programs
 def test_the_same_holds_for_a_cloud_address(mode: int, tmp_path: Path) -> None:
     program = tmp_path / "assign"
     program.write_text("#!/bin/sh\ntouch called\n")
@@ -182,6 +185,7 @@ def test_the_same_holds_for_a_cloud_address(mode: int, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize(("roles", "is_banned"), [("Stopped", False), ("Starting Stopped", True), ("Started", True)])
+@pytest.mark.programs
 def test_a_ban_ends_if_no_peer_has_started_the_group(roles: str, is_banned: bool, tmp_path: Path) -> None:
     pair = Pair(tmp_path, unit="app", fall="1")
     pair.play("- a a", "ab")
