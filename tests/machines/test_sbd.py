@@ -60,7 +60,7 @@ def check_only_a_fenced_node_is_reset(guest: Guest) -> None:
     boot_id = read_boot_id(guest)
     time.sleep(3 * TIMEOUT_S)
     assert read_boot_id(guest) == boot_id
-    guest.run("sync; systemd-run --on-active=2 stonith_admin --reboot guest")
+    guest.run("sync; systemd-run --on-active=2 --timer-property=AccuracySec=1s stonith_admin --reboot guest")
     guest.wait_for(f"! grep {boot_id} /proc/sys/kernel/random/boot_id")
     guest.wait_for(f"systemctl is-active sbd && {HAS_VIP}")
     guest.wait_for("crm_mon -1 | grep 'stonith:.*Started'")
