@@ -243,8 +243,10 @@ def _parse_networks(host_input: HostInput) -> NetworkParams:
             "node_cluster_interfaces: set node_cluster_address for this host, for example 10.0.0.1/24"
         )
     if interfaces:
-        device = {"name": CLUSTER_BOND, "ports": interfaces} if len(interfaces) > 1 else {"name": interfaces[0]}
-        networks.append(_parse_network("node_cluster_interfaces", {**device, "addresses": [address]}, mode))
+        entry = _NetworkEntry(name=interfaces[0], addresses=[address])
+        if len(interfaces) > 1:
+            entry = _NetworkEntry(name=CLUSTER_BOND, addresses=[address], ports=interfaces)
+        networks.append(_parse_network("node_cluster_interfaces", entry, mode))
     raise_errors(check_unique("node_networks and node_cluster_interfaces", list_devices(networks)))
     _check_choice("node_network_manager", variables["network_manager"], ["auto", *UNITS])
     _check_range("node_rollback_seconds", variables["rollback_seconds"], 10, 3600)
