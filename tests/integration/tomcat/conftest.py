@@ -147,6 +147,7 @@ class Site:
         with zipfile.ZipFile(self.place / "shop.war", "w") as war:
             war.writestr("WEB-INF/web.xml", "<web-app><distributable/></web-app>")
             war.write(Path(__file__).with_name("index.jsp"), "index.jsp")
+            war.writestr("cart.jsp", '<% session.setAttribute("cart", true); %>')
         etc = self.place / "lb/etc"
         load = "LoadModule {0}_module /usr/lib/apache2/modules/mod_{0}.so\n"
         (etc / "mods-available").mkdir(parents=True)

@@ -5,10 +5,12 @@
 from __future__ import annotations
 
 import contextlib
+import signal
 from collections.abc import Iterator
 from typing import Any
 
 import pytest
+from module_utils.host.process import poll
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.read import sessions
 
@@ -75,3 +77,26 @@ def test_the_backup_manager_passes_the_gate_unless_a_session_cannot_be_copied(si
         site.plan(environment={})
     site.variables = before
     site.apply(site.plan(accept=["replication-changes"]))
+
+
+@pytest.mark.slow
+def test_tomcats_that_start_at_once_lack_no_session_of_the_role(site: Any) -> None:
+    """app3 asks only app1 for the sessions. That one has not yet started the application, and app2 has."""
+    for node in site.tomcats.values():
+        node.stop(signal.SIGKILL)
+        node.process = None
+    (turn,) = (turn for turn in site.plan().turns if turn.kind == "instance")
+    for host in site.tomcats:
+        site.cluster.configs[host]["tomcat"]["instances"]["main"]["pages"] = {"/shop": ["/shop/cart.jsp"]}
+    slow = site.tomcats["app1"]
+    paths = [slow.base / "conf/Catalina/localhost/shop.xml", slow.base / "webapps/shop"]
+    hidden = {path.rename(slow.place / path.name): path for path in paths}
+    slow.start()
+    assert poll(lambda: "Server startup in" in slow.read_log(), bool, 120, 0.2)
+    for path, origin in hidden.items():
+        path.rename(origin)
+    for host in ("app2", "app3"):
+        assert site.run_task("restart", host, turn.hosts[host]) == ""
+    gaps = site.read_states()["app3"]["instances"]["main"]["copies"]["gaps"]
+    assert site.run_task("restart", "app1", turn.hosts["app1"]) == ""
+    assert gaps == []

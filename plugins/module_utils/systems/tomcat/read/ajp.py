@@ -201,10 +201,17 @@ def get(
 
 
 def get_status(
-    address: str, port: int, path: str, secret: Optional[str], timeout: float = 10.0, *, uid: Optional[int] = None
+    address: str,
+    port: int,
+    path: str,
+    secret: Optional[str],
+    timeout: float = 10.0,
+    *,
+    cookie: str = "",
+    uid: Optional[int] = None,
 ) -> int:
     """Return the HTTP status of a page. Raises AjpError."""
-    return get(address, port, path, secret, timeout=timeout, uid=uid).status
+    return get(address, port, path, secret, cookie=cookie, timeout=timeout, uid=uid).status
 
 
 def find_unreachable_ports(endpoints: Mapping[str, tuple[str, int]], timeout: float) -> dict[str, str]:

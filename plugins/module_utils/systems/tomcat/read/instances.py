@@ -22,6 +22,8 @@ from .units import InstanceUnit
 
 #: context path -> pages that have to answer
 Pages = Mapping[str, Sequence[str]]
+#: With this cookie, ``membership.jsp`` of the role ends the session that a page has made.
+END_SESSION = "steadfast=end-session"
 
 
 def describe_server(server: parser.Server, applications: Sequence[str]) -> InstanceState:
@@ -55,10 +57,12 @@ def describe_server(server: parser.Server, applications: Sequence[str]) -> Insta
     )
 
 
-def read_instance(tomcat: FoundTomcat, pages: Pages, unit: Optional[InstanceUnit] = None) -> InstanceState:
+def read_instance(
+    tomcat: FoundTomcat, pages: Pages, unit: Optional[InstanceUnit] = None, cookie: str = ""
+) -> InstanceState:
     """Return what a Tomcat is and serves. It is asked for ``pages`` by AJP, and once without the secret.
 
-    ``unit`` is that of an instance of the role. Raises OSError.
+    ``unit`` is that of an instance of the role. ``cookie`` is sent with each page. Raises OSError.
     """
     if tomcat.base or tomcat.pid:
         with acting_as(tomcat.account):
@@ -70,7 +74,7 @@ def read_instance(tomcat: FoundTomcat, pages: Pages, unit: Optional[InstanceUnit
     state["running"] = tomcat.pid > 0
     state["answers"] = state["running"] and not state["unverified"]
     if state["answers"]:
-        _request_pages(tomcat, pages, unit.uid if unit else None, state)
+        _request_pages(tomcat, pages, cookie, unit.uid if unit else None, state)
     if unit:
         state["membership"] = read_membership(tomcat.base, tomcat.pid)
         is_stopped = unit.is_stopped and not os.path.exists(f"{tomcat.base}/{RESTART_MARK}")
@@ -135,7 +139,7 @@ def build_unknown_state(applications: Sequence[str]) -> InstanceState:
     )
 
 
-def _request_pages(tomcat: FoundTomcat, pages: Pages, uid: Optional[int], state: InstanceState) -> None:
+def _request_pages(tomcat: FoundTomcat, pages: Pages, cookie: str, uid: Optional[int], state: InstanceState) -> None:
     """Note in a state whether the AJP connector works, and which pages fail."""
     server = tomcat.server
     address = to_local_address(server.address)
@@ -151,7 +155,9 @@ def _request_pages(tomcat: FoundTomcat, pages: Pages, uid: Optional[int], state:
             state["answers"] = False
             return
         all_pages = [page for context_pages in pages.values() for page in context_pages]
-        statuses = {page: ajp.get_status(address, port, page, server.secret, 30, uid=uid) for page in all_pages}
+        statuses = {
+            page: ajp.get_status(address, port, page, server.secret, 30, cookie=cookie, uid=uid) for page in all_pages
+        }
     except ajp.AjpError as error:
         text = f"AJP at {address}:{port} does not answer: {error}"
         state["faults"].append(Fault(rule="tomcat-not-answering", text=text, subject=server.route, location=connector))

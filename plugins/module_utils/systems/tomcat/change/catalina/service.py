@@ -21,7 +21,7 @@ from ...config.catalina.names import format_unit, is_found_unit
 from ...config.catalina.types import RESTART_MARK, CopyCheck, InstanceState, Membership, Peer, Restart, TomcatConfig
 from ...config.file_set import write_path
 from ...read import membership
-from ...read.instances import Pages, read_instance
+from ...read.instances import END_SESSION, Pages, read_instance
 from ...read.journal import find_log_faults
 from ...read.tomcats import describe_unit, find_tomcats
 from ...read.units import InstanceUnit, find_instances, read_units
@@ -70,7 +70,9 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
                 # An interrupted run may have left a rollback file with older files.
                 files.commit()
             unpacked.remove_applications(instances[name]["base"], files.write())
-        errors = _start_instances(run, service_name, pages, timeout_s) or _check_joined(run, service_name, restart)
+        # Without running peers, all start at once. One that is slower would never get a session of these pages.
+        errors = _start_instances(run, service_name, pages, timeout_s, "" if restart["peers"] else END_SESSION)
+        errors = errors or _check_joined(run, service_name, restart)
         if not errors and (refusal := _check_transfer(run, service_name, restart)):
             errors = ["it has started without all sessions. A class in them has changed, or is not serializable"]
     except OSError as error:
@@ -203,23 +205,25 @@ def _try_systemctl(run: Run, arguments: Sequence[str], service_name: str, names:
             systemctl(run, *arguments, *(format_unit(service_name, name) for name in names))
 
 
-def _start_instances(run: Run, service_name: str, pages: Mapping[str, Pages], timeout_s: float) -> list[str]:
+def _start_instances(
+    run: Run, service_name: str, pages: Mapping[str, Pages], timeout_s: float, cookie: str = ""
+) -> list[str]:
     """Start instances, wait until each answers for its pages, and return the errors."""
     with contextlib.suppress(HostError):
         systemctl(run, "daemon-reload")
     _try_systemctl(run, ["start"], service_name, list(pages))
     units = _read_units(run, service_name, list(pages))
-    errors = {name: _wait_until_healthy(run, units[name], pages[name], timeout_s) for name in pages}
+    errors = {name: _wait_until_healthy(run, units[name], pages[name], cookie, timeout_s) for name in pages}
     return [f"instance {name}: {error}" for name, error in errors.items() if error]
 
 
-def _wait_until_healthy(run: Run, unit: InstanceUnit, pages: Pages, timeout_s: float) -> str:
+def _wait_until_healthy(run: Run, unit: InstanceUnit, pages: Pages, cookie: str, timeout_s: float) -> str:
     def read_log() -> str:
         return run(["journalctl", f"_SYSTEMD_INVOCATION_ID={unit.invocation_id}", "--output=cat"])[1]
 
     def read_state() -> InstanceState:
         present = unit if os.path.exists(f"/proc/{unit.pid}") else replace(unit, pid=0)
-        return read_instance(describe_unit(present), pages, present)
+        return read_instance(describe_unit(present), pages, present, cookie)
 
     def is_settled(instance: InstanceState) -> bool:
         if not instance["problems"] or not instance["running"]:
