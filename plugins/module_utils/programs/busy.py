@@ -13,6 +13,7 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from .tcp_sockets import CLOSE_WAIT, ESTABLISHED, LISTEN, TcpSocket
+from .unix_sockets import UnixQueue
 
 #: A request that lies unread for so long waits for a worker.
 _QUEUED_MS = 500
@@ -40,15 +41,6 @@ class Progress(NamedTuple):
     written: int
     #: the backend whose answer it waits for, or ''
     backend: str
-
-
-class UnixQueue(NamedTuple):
-    """The Unix socket of this node at which most connections wait, as that of a busy PHP-FPM."""
-
-    path: str
-    waiting: int
-    #: the inodes of the connections that it has accepted
-    accepted: Sequence[int]
 
 
 class Snapshot(NamedTuple):

@@ -9,12 +9,12 @@ import json
 import os
 import socket
 import struct
-from collections import Counter
 from collections.abc import Sequence
 from urllib.parse import urlsplit
 
-from .busy import Progress, Service, Snapshot, Threads, UnixQueue, find_slowest_backend, is_busy, take_snapshot
+from .busy import Progress, Service, Snapshot, Threads, find_slowest_backend, is_busy, take_snapshot
 from .tcp_sockets import LISTEN, TcpSocket, list_tcp_sockets
+from .unix_sockets import UnixQueue, read_longest_queue
 
 _LOOPBACK = "127.0.0.1"
 #: The first is for machines that also have control groups of version 1.
@@ -33,7 +33,8 @@ def look_at_service(
         cgroup = _find_cgroup(sockets, address, port)
         # What the service has closed has no control group any more.
         of_service = [entry for entry in sockets if entry.cgroup == cgroup or entry.cookie in known]
-        service = Service(of_service, _read_threads(_find_directory(cgroup)), _read_unix_queue())
+        directory = _find_directory(cgroup)
+        service = Service(of_service, _read_threads(directory), read_longest_queue(_read_uids(directory)))
     except OSError:
         return False, None
     snapshot = take_snapshot(service)
@@ -55,18 +56,9 @@ def _is_backend_stopped(sockets: Sequence[TcpSocket], snapshot: Snapshot) -> boo
 def _find_unix_listener(path: str) -> str:
     """Return the directory of the control group that listens there. Nothing is sent. Raises OSError."""
     with socket.socket(socket.AF_UNIX, socket.SOCK_STREAM | socket.SOCK_NONBLOCK) as connection:
-        connection.connect(f"\0{path[1:]}" if path.startswith("@") else path)
+        connection.connect(path)
         pid = struct.unpack("=iII", connection.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))[0]
     return _find_root() + _read_text(f"/proc/{pid}/cgroup").rpartition("0::")[2].strip()
-
-
-def _read_unix_queue() -> UnixQueue:
-    """Source: proc_net(5). A connection has the path of its listener, and no inode until it is accepted."""
-    rows = [line.split(maxsplit=7) for line in _read_text("/proc/net/unix").splitlines()[1:]]
-    named = [(row[7], int(row[6])) for row in rows if len(row) == 8 and row[6].isdecimal()]
-    queues = Counter(path for path, inode in named if not inode)
-    longest, waiting = queues.most_common(1)[0] if queues else ("", 0)
-    return UnixQueue(longest, waiting, [inode for path, inode in named if path == longest and inode])
 
 
 def is_check_excused(command: Sequence[str], error: str, path: str) -> bool:
@@ -144,6 +136,15 @@ def _read_threads(directory: str) -> Threads:
             states.append(_read_text(f"/proc/{thread}/task/{thread}/stat").rpartition(")")[2].split()[0])
     is_frozen = "frozen 1" in _read_text(f"{directory}/cgroup.events")
     return Threads(len(states), states.count("S"), is_frozen or not states or not {"T", "t"}.isdisjoint(states))
+
+
+def _read_uids(directory: str) -> set[int]:
+    """Return the users that the processes of a control group run as. Raises OSError."""
+    uids = set()
+    for pid in _read_text(f"{directory}/cgroup.procs").split():
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # It has ended.
+            uids.add(os.stat(f"/proc/{pid}").st_uid)
+    return uids
 
 
 def _read_text(path: str) -> str:

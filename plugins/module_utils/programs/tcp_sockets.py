@@ -7,11 +7,11 @@ Source: sock_diag(7), include/uapi/linux/inet_diag.h, and struct tcp_info in inc
 
 from __future__ import annotations
 
-import os
 import socket
 import struct
-from collections.abc import Iterator
 from typing import NamedTuple
+
+from .sock_diag import list_messages, parse_attributes
 
 ESTABLISHED = 1
 FIN_WAIT_1 = 4
@@ -20,14 +20,8 @@ CLOSE_WAIT = 8
 LISTEN = 10
 
 _STATES = sum(1 << state for state in (ESTABLISHED, FIN_WAIT_1, FIN_WAIT_2, CLOSE_WAIT, LISTEN))
-_NETLINK_SOCK_DIAG = 4
-_SOCK_DIAG_BY_FAMILY = 20
-_DUMP_REQUEST = 0x301
-_ERROR = 2
-_DONE = 3
 _INET_DIAG_INFO = 2
 _INET_DIAG_CGROUP_ID = 21
-_HEADER = struct.Struct("=IHHII")
 _REQUEST = struct.Struct("=BBBxI48x")
 #: family, state, both ports, both addresses, cookie, both queues
 _SOCKET = struct.Struct("=BB2x2s2s16s16s4xQ4xII8x")
@@ -63,37 +57,14 @@ class TcpSocket(NamedTuple):
 
 def list_tcp_sockets() -> list[TcpSocket]:
     """Return the listeners, and the connections that have not ended on both sides. Raises OSError."""
-    sockets = []
-    with socket.socket(socket.AF_NETLINK, socket.SOCK_RAW, _NETLINK_SOCK_DIAG) as kernel:
-        for family in (socket.AF_INET, socket.AF_INET6):
-            request = _REQUEST.pack(family, socket.IPPROTO_TCP, 1 << (_INET_DIAG_INFO - 1), _STATES)
-            kernel.send(_HEADER.pack(_HEADER.size + len(request), _SOCK_DIAG_BY_FAMILY, _DUMP_REQUEST, 0, 0) + request)
-            sockets += [_parse_socket(message) for message in _receive_dump(kernel)]
-    return sockets
-
-
-def _receive_dump(kernel: socket.socket) -> Iterator[bytes]:
-    while True:
-        data = kernel.recv(1 << 16)
-        while data:
-            length, kind, *_rest = _HEADER.unpack_from(data)
-            if kind == _DONE:
-                return
-            if kind == _ERROR:
-                code = -struct.unpack_from("=i", data, _HEADER.size)[0]
-                raise OSError(code, os.strerror(code))
-            yield data[_HEADER.size : length]
-            data = data[_align(length) :]
+    families = (socket.AF_INET, socket.AF_INET6)
+    requests = [_REQUEST.pack(family, socket.IPPROTO_TCP, 1 << (_INET_DIAG_INFO - 1), _STATES) for family in families]
+    return [_parse_socket(message) for message in list_messages(requests)]
 
 
 def _parse_socket(message: bytes) -> TcpSocket:
     family, state, port, peer_port, address, peer_address, cookie, unread, unacknowledged = _SOCKET.unpack_from(message)
-    attributes = {}
-    position = _SOCKET.size
-    while position < len(message):
-        length, kind = struct.unpack_from("=HH", message, position)
-        attributes[kind] = message[position + 4 : position + length]
-        position += _align(length)
+    attributes = parse_attributes(message, _SOCKET.size)
     size = 4 if family == socket.AF_INET else 16
     return TcpSocket(
         state,
@@ -106,7 +77,3 @@ def _parse_socket(message: bytes) -> TcpSocket:
         unacknowledged,
         *_TCP_INFO.unpack_from(attributes.get(_INET_DIAG_INFO, b"").ljust(_TCP_INFO.size, b"\0")),
     )
-
-
-def _align(length: int) -> int:
-    return (length + 3) // 4 * 4

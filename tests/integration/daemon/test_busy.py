@@ -25,6 +25,18 @@ from module_utils.programs.user_commands import run_user_command
 pytestmark = pytest.mark.needs_root
 CGROUPS = next(filter(Path.is_dir, map(Path, ("/sys/fs/cgroup/unified", "/sys/fs/cgroup"))))
 TIMEOUT_S = 0.6
+#: Another user fills the queue of a socket of its own, and then stops.
+STRANGER = """
+import os, signal, socket
+os.setuid(61234)
+listener = socket.socket(socket.AF_UNIX)
+listener.bind("")
+listener.listen(1000)
+clients = [socket.socket(socket.AF_UNIX) for _client in range(500)]
+for client in clients:
+    client.connect(listener.getsockname())
+os.kill(os.getpid(), signal.SIGSTOP)
+"""
 #: the server and its backend, each with its kind and the seconds of a request
 SERVERS = {
     "workers that sleep": [("pool", 0.2)],
@@ -135,3 +147,12 @@ def test_to_wait_for_a_stopped_backend_on_this_node_is_no_excuse(name: str, tmp_
         servers[1].hang("SIGSTOP")
         for check in list_checks(servers[0].port, tmp_path):
             assert not any(check() for _try in range(2))
+
+
+def test_the_queue_of_another_user_does_not_count(tmp_path: Path) -> None:
+    with subprocess.Popen([sys.executable, "-c", STRANGER]) as stranger, contextlib.ExitStack() as stack:
+        stack.callback(stranger.kill)
+        assert os.WIFSTOPPED(os.waitpid(stranger.pid, os.WUNTRACED)[1])
+        servers = stack.enter_context(start_crowded("a proxy before a Unix socket"))
+        for check in list_checks(servers[0].port, tmp_path):
+            assert any(check() for _try in range(3))
