@@ -33,6 +33,8 @@ from .state_types import Clock, Connection, Disk, Link, Needs, Reading, Selinux
 GUARD_DIR = "/var/lib/steadfast-network"
 _PROGRAMS = ("nft", "chronyc", "semanage", "iscsiadm", "multipath")
 _DAEMONS = ("heartbeat", "keepalived", "corosync", "*redis*", "*elasticsearch*", "*tomcat*")
+#: systemd.unit(5), "Unit File Load Path"
+_UNIT_DIRS = ("/etc/systemd/*", "/run/systemd/*", "/usr/local/lib/systemd/*", "/usr/lib/systemd/*", "/lib/systemd/*")
 _LOOPBACK = re.compile(r"(::ffff:)?127\.|::1$")
 _TIMERS = [timer for timers in layout.TIMERS.values() for timer in timers]
 #: prerequisite -> the patterns of its files, and its units
@@ -112,6 +114,8 @@ def read_state(run: Run, requested: Mapping[str, Sequence[str]]) -> Reading:
 
 def _add_requested(run: Run, state: Reading, names: Mapping[str, Collection[str]]) -> None:
     wanted = {name: entry["wanted"] for name, entry in state["record"].items() if entry.get("wanted")}
+    if text := state["files"].get(layout.OPENINGS):
+        state["names_without_unit"] = list_names_without_unit(text)
     if "host_names" in names:
         with ThreadPoolExecutor() as pool:
             state["resolved_names"] = dict(
@@ -152,6 +156,13 @@ def _add_requested(run: Run, state: Reading, names: Mapping[str, Collection[str]
         state["disk_names"] = [
             os.path.basename(path) for path in glob.glob(f"{layout.NAMES}/*") if os.path.exists(path)
         ]
+
+
+def list_names_without_unit(openings_text: str) -> list[str]:
+    """Return the clusters in the file of the openings that no unit is named after. A stopped one has its unit."""
+    names = sorted(set(re.findall(r'"cluster": "([^"]+)"', openings_text)))
+    files = [os.path.basename(path) for directory in _UNIT_DIRS for path in glob.glob(f"{directory}/*.service")]
+    return [name for name in names if not any(file.startswith((f"{name}.", f"{name}@")) for file in files)]
 
 
 def _is_unknown_name(name: str) -> bool:

@@ -125,6 +125,8 @@ class RecordEntry(TypedDict, total=False):
 class _OptionalState(TypedDict, total=False):
     """What is read only for a prerequisite that is requested or recorded."""
 
+    #: the names in ``ResolvedOpening.cluster`` of which this node has no unit
+    names_without_unit: list[str]
     links: dict[str, Link]
     has_bonding: bool
     #: unit of a cluster daemon -> the interfaces that it uses

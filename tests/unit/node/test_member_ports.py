@@ -7,11 +7,13 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Sequence
+from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 from module_utils.node import addresses, layout, risks, uninstall
+from module_utils.node import state as node_state
 from module_utils.node.prerequisites import members
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.types import Cluster
@@ -190,6 +192,21 @@ def test_two_clusters_of_one_system_keep_their_openings(is_managed: bool) -> Non
     present = [(entry["ports"], entry["sources"]) for entry in members.read_openings(states["a"])["openings"]]
     assert present == [(["17000"], ADDRESSES[:2]), (["18000"], ADDRESSES[::2])]
     assert not any(run_role(states, **cluster, manage_firewall=is_managed)["a"]["changes"] for cluster in clusters)
+
+
+@pytest.mark.parametrize("is_managed", [None, True])
+@pytest.mark.parametrize("unit", ["one@7000.service", "one.service", "one-more.service"])
+def test_the_openings_of_a_former_service_name_go_with_its_unit(
+    is_managed: bool, unit: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(node_state, "_UNIT_DIRS", [tmp_path])
+    (tmp_path / unit).touch()
+    states = make_states("abc")
+    run_role(states, **declare_redis(), manage_firewall=is_managed)
+    states["a"]["names_without_unit"] = node_state.list_names_without_unit(states["a"]["files"][layout.OPENINGS])
+    run_role(states, **declare_redis("two", 17000, "ac"), manage_firewall=is_managed)
+    clusters = [entry["cluster"] for entry in members.read_openings(states["a"])["openings"]]
+    assert clusters == (["two"] if unit == "one-more.service" else ["one", "two"])
 
 
 def test_other_users_are_shut_out_but_never_the_one_that_still_runs_the_daemon() -> None:

@@ -180,7 +180,11 @@ def _build_content(wanted: FirewallWanted, state: State, is_last: bool) -> openi
         current = openings.keep_closed(current, earlier, wanted["systems"])
     removed_systems = [system for system in wanted["ignored"] if system not in list_running_systems(state)]
     others = openings.find_other_systems_openings(earlier, current, wanted["systems"], removed_systems)
-    others += [opening for opening in present.get("openings", ()) if opening not in earlier["openings"]]
+    others += [
+        opening
+        for opening in present.get("openings", ())
+        if opening not in earlier["openings"] and not _is_of_former_service(opening, state)
+    ]
     merged = sorted([*others, *current], key=lambda opening: (opening["name"], opening.get("cluster", "")))
     content = openings.OpeningsFile(openings=merged, is_exclusive=wanted["is_exclusive"])
     if wanted["is_closing_only"]:
@@ -192,6 +196,11 @@ def _build_content(wanted: FirewallWanted, state: State, is_last: bool) -> openi
         addresses = openings.find_host_addresses(addresses, declared, {})
     content["hosts"] = {**(earlier["hosts"] if others else {}), **addresses}
     return content
+
+
+def _is_of_former_service(opening: openings.ResolvedOpening, state: State) -> bool:
+    """Return whether an opening is left from another ``SYSTEM_service_name``. The clusters at a qnetd have no unit."""
+    return "pacemaker" not in opening["systems"] and opening["cluster"] in state.get("names_without_unit", ())
 
 
 def _add_guards(
