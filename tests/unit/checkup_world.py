@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from module_utils.catalogue.acceptance import Acceptance
-from module_utils.catalogue.facts import NODE_PARTS, Facts, Machine, Member
+from module_utils.catalogue.facts import NODE_PARTS, Clients, Facts, Machine, Member
 from module_utils.catalogue.finding import Finding, Outcome
 from module_utils.catalogue.output import format_problem
 from module_utils.catalogue.rule import Rule, apply_rules
@@ -34,6 +34,7 @@ def build_machine(host: str, number: int) -> Machine:
         "update_time": "",
         "needrestart_units": [],
         "updated_packages": {},
+        "units_by_pid": {},
         "lost_names": [],
         "clock": [0.1, -0.1],
         "starts_at_boot": {},
@@ -78,6 +79,13 @@ def judge_states(system: AnySystem, states: Mapping[str, Any], absent: Sequence[
     facts = collect_facts(system, states, absent=absent)
     list_findings(system.rules, facts)
     return judge_health(apply_rules(system.rules, facts), Acceptance())
+
+
+def build_clients(error: str | None) -> Clients:
+    """Return what a node has got from a web server at the VIP of n1. None: it has found no port to ask."""
+    offer: Any = {"name": "web", "addresses": ["192.0.2.100"], "has_services": True}
+    answer: Any = {"address": "192.0.2.100", "port": 80, "error": error, "is_local": False}
+    return Clients(answers={"n2": [] if error is None else [answer]}, offers={"n1": [offer]})
 
 
 class Sorted(NamedTuple):

@@ -161,6 +161,8 @@ class Machine(TypedDict):
     needrestart_units: list[str]
     #: the same for automatic updates: unit -> the package whose update restarts it
     updated_packages: dict[str, str]
+    #: pid of a member -> those of these units that belong to it. A check-up has the members of all systems.
+    units_by_pid: dict[str, list[str]]
     #: the names of members that cloud-init takes out of /etc/hosts at the next boot
     lost_names: list[str]
     #: the clock of the host when the reading began and ended. The controller subtracts its own.

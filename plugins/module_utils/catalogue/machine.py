@@ -94,8 +94,7 @@ def read_machine(node: Node, members: Sequence[MemberQuery], *, has_slow_part: b
     hypervisor = run(["systemd-detect-virt", "--vm"])[1].strip()
     running = [member for member in members if member["pid"]]
     services = {name for member in running for name in member["services"]}
-    units = {unit for member in running for unit in member["units"]}
-    needrestart_units, updated_packages = read_restarts(run, units, services)
+    restarts = read_restarts(run, {str(member["pid"]): (member["units"], member["services"]) for member in running})
     return {
         "hostname": os.uname().nodename,
         "physical_id": read_machine_id(),
@@ -110,8 +109,9 @@ def read_machine(node: Node, members: Sequence[MemberQuery], *, has_slow_part: b
             for path in glob.glob(f"/proc/sys/{pattern}")
         },
         "update_time": _read_update_time(run),
-        "needrestart_units": needrestart_units,
-        "updated_packages": updated_packages,
+        "needrestart_units": restarts.needrestart_units,
+        "updated_packages": restarts.updated_packages,
+        "units_by_pid": restarts.units_by_pid,
         "lost_names": _list_lost_names(members),
         "starts_at_boot": {unit: systemd.starts_at_boot(run, unit) for member in members for unit in member["units"]},
         "changed_files": {str(member["pid"]): _list_changed_files(run, member) for member in running},

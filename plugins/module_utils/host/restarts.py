@@ -8,7 +8,8 @@ import fnmatch
 import glob
 import os
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
+from typing import NamedTuple
 
 from . import systemd
 from .files import read_text
@@ -75,15 +76,25 @@ def find_updated_packages(run: Run, units: Sequence[str]) -> dict[str, str]:
     return packages
 
 
-def read_restarts(run: Run, units: Collection[str], services: Collection[str]) -> tuple[list[str], dict[str, str]]:
-    """Return what ``list_needrestart_units`` and ``find_updated_packages`` say of a cluster's units on this machine."""
+class Restarts(NamedTuple):
+    """See the fields of the same names in ``Machine``."""
+
+    needrestart_units: list[str]
+    updated_packages: dict[str, str]
+    units_by_pid: dict[str, list[str]]
+
+
+def read_restarts(run: Run, members: Mapping[str, tuple[Collection[str], Collection[str]]]) -> Restarts:
+    """Return what restarts the members of this machine. ``members`` is pid -> its units and its services."""
     has_updates = bool(list_update_timers(run))
-    if not units or not (has_needrestart() or has_updates):
-        return [], {}
-    all_units = list_cluster_units(run, units, services)
-    return (
+    if not any(units for units, _services in members.values()) or not (has_needrestart() or has_updates):
+        return Restarts([], {}, {})
+    units_by_pid = {pid: list_cluster_units(run, *member) for pid, member in members.items()}
+    all_units = sorted({unit for units in units_by_pid.values() for unit in units})
+    return Restarts(
         list_needrestart_units(run, all_units) if has_needrestart() else [],
         find_updated_packages(run, all_units) if has_updates else {},
+        units_by_pid,
     )
 
 

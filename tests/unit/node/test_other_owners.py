@@ -11,7 +11,10 @@ from typing import Any
 
 import pytest
 import yaml
+from checkup_world import build_facts, list_firing
 from first_examples import SYSTEMS, make_facts, make_run
+from module_utils.catalogue.facts import Member
+from module_utils.catalogue.rules import other_owners
 from module_utils.host import cloud_init, restarts
 from module_utils.node import layout, uninstall
 from module_utils.node.prerequisites import needrestart
@@ -127,3 +130,13 @@ def test_cloud_init_needs_the_module_and_the_setting(tmp_path: Path, system: str
 def test_the_plan_warns_if_cloud_init_would_take_our_block_out(manages_hosts: bool, rules: list[str]) -> None:
     state = {**build_state("Ubuntu 24.04"), "is_hosts_file_rewritten": True}
     assert [finding.rule for finding in make_plan(state, manage_hosts=manages_hosts).findings] == rules
+
+
+@pytest.mark.parametrize(("pid", "rules"), [(1, []), (2, ["restarted-by-needrestart", "restarted-by-updates"])])
+def test_a_cluster_is_not_warned_of_the_units_of_another_one(pid: int, rules: list[str]) -> None:
+    facts = build_facts("keepalived", [Member(host="n1", pid=pid)])
+    machine = facts.machines["n1"]
+    machine["units_by_pid"] = {"1": ["keepalived.service"], "2": ["redis.service"]}
+    machine["needrestart_units"] = ["redis.service"]
+    machine["updated_packages"] = {"redis.service": "redis"}
+    assert list_firing(other_owners.RULES, facts) == rules

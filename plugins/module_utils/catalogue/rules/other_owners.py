@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from ..facts import AnyFacts
@@ -23,17 +23,26 @@ def _check_hosts_file(facts: AnyFacts) -> Iterator[Finding]:
             yield describe_lost_names(host, names)
 
 
+def _select_own(facts: AnyFacts, host: str, units: Iterable[str]) -> list[str]:
+    """Return the units without those that belong only to another cluster of the host."""
+    by_pid = facts.machines[host]["units_by_pid"]
+    own = {unit for member in facts.members if member.host == host for unit in by_pid.get(str(member.pid), ())}
+    others = {unit for names in by_pid.values() for unit in names} - own
+    return [unit for unit in units if unit not in others]
+
+
 def _check_needrestart(facts: AnyFacts) -> Iterator[Finding]:
     for host in facts.hosts:
-        if units := facts.machines[host]["needrestart_units"]:
+        if units := _select_own(facts, host, facts.machines[host]["needrestart_units"]):
             yield Finding(host, f"after an update of a library it restarts {', '.join(units)}", "/etc/needrestart")
 
 
 def _check_packages(facts: AnyFacts) -> Iterator[Finding]:
     for host in facts.hosts:
-        if packages := facts.machines[host]["updated_packages"]:
-            names = ", ".join(sorted(set(packages.values())))
-            yield Finding(host, f"an automatic update of {names} restarts {', '.join(packages)}")
+        packages = facts.machines[host]["updated_packages"]
+        if units := _select_own(facts, host, packages):
+            names = ", ".join(sorted({packages[unit] for unit in units}))
+            yield Finding(host, f"an automatic update of {names} restarts {', '.join(units)}")
 
 
 HOSTS_FILE_REWRITTEN: Rule[Any, Any] = Rule(
