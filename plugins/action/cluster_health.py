@@ -14,7 +14,7 @@ from ..module_utils.catalogue.rules.members import MEMBER_DRAINED
 from ..module_utils.pipeline.errors import ValidationError, format_list
 from ..module_utils.pipeline.planning.assessment import list_absent, verify_cluster
 from ..module_utils.pipeline.planning.baseline import HEALTHY, is_inherited
-from ..module_utils.pipeline.planning.policy import list_notes, list_warnings
+from ..module_utils.pipeline.planning.policy import list_acceptable, list_notes, list_warnings
 from ..module_utils.pipeline.planning.vips import qualify_summary
 from ..module_utils.pipeline.refusal import Verdict
 from ..module_utils.pipeline.types import AnyCluster
@@ -103,12 +103,10 @@ class ActionModule(StepAction):
         if all(is_inherited(finding, baseline) for finding in verdict.errors):
             print_warning(f"{self.title}: {INHERITED_OUTAGE}")
             return {"verdict": "inherited", "msg": format_list("The cluster is changed, but not healthy.", problems)}
-        transient = {rule.name for rule in self.system.rules if rule.is_transient}
-        lasting = [finding for finding in verdict.errors if finding.rule not in transient]
         lines = [
             format_list(f"The {self.title} cluster is not healthy.", problems),
             f"See {self.system.logs} on these nodes.",
-            self.request.acceptance.format_advice([finding for finding in lasting if finding.refusal != "consent"]),
+            cluster.request.acceptance.format_advice(list_acceptable(self.system, verdict.errors)),
         ]
         findings = [finding.to_data() for finding in verdict.findings]
         return {"verdict": "unhealthy", "msg": "\n".join(filter(None, lines)), "findings": findings}

@@ -114,6 +114,15 @@ def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequ
         yield NotChecked(reason, hides_service=len(not_held) == len(declared or ()))
 
 
+def are_all_served(offers: Offers, answers: Mapping[str, Sequence[Answer]]) -> bool:
+    """Return whether each service at a VIP was asked, and has answered. Then none is still waiting for its VIP."""
+    given = [answer for entries in answers.values() for answer in entries]
+    asked = {answer["address"] for answer in given}
+    services = [offer for held in offers.values() for offer in held if offer["has_services"]]
+    is_each_asked = all(asked.intersection(offer["addresses"]) for offer in services)
+    return bool(given) and is_each_asked and not any(answer["error"] for answer in given)
+
+
 def _choose_client(holder: str, offers: Offers) -> str:
     return next((host for host in offers if host != holder), holder)
 

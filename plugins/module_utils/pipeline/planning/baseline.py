@@ -13,6 +13,7 @@ from ..types import CommonState
 
 #: The rules that cannot hold while the user's service behind a VIP is down, or is not set up yet.
 SERVICE_RULES = (
+    "check-fails-everywhere",
     "check-fails-on-master",
     "clients-not-served",
     "clone-incomplete",

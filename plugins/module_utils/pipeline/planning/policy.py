@@ -50,6 +50,13 @@ def judge_health(results: Results, acceptance: Acceptance) -> Verdict:
     return verdict
 
 
+def list_acceptable(system: AnySystem, errors: Sequence[Finding]) -> list[Finding]:
+    """Return the errors for which verify offers ``ha_accept``. To accept an outage would also hide the next one."""
+    transient = {rule.name for rule in system.rules if rule.is_transient}
+    lasting = [finding for finding in errors if finding.rule not in transient]
+    return [finding for finding in lasting if finding.refusal != "consent" and not finding.is_outage_now]
+
+
 def fit_remedies(system: AnySystem, verdict: Verdict, variables: Variables) -> Verdict:
     """Return the verdict with remedies that advise no value which the inventory has already."""
     advises = {rule.name: rule.advises for rule in system.rules} | {gate.name: gate.advises for gate in system.gates}

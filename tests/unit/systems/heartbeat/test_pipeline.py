@@ -11,11 +11,16 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from checkup_world import judge_states
+from checkup_world import build_clients, judge_states
 from heartbeat_pair import GROUP, KEY, VIP, Pair
+from module_utils.catalogue.finding import Finding
+from module_utils.catalogue.rule import apply_rules
 from module_utils.host import network
 from module_utils.host.inspection import Node
+from module_utils.pipeline.planning.assessment import collect_facts
+from module_utils.pipeline.planning.policy import list_acceptable
 from module_utils.systems.heartbeat.read import state
+from module_utils.systems.heartbeat.rules import runtime
 from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
 from module_utils.systems.heartbeat.system import HEARTBEAT
 from pipeline_run import consent, list_messages
@@ -380,3 +385,19 @@ def test_a_bare_host_is_called_new_and_a_stopped_one_is_not() -> None:
     assert (pair.decide().new_hosts, pair.decide().health.errors) == (["n3"], [])
     pair.validations["n3"]["is_new"] = False
     assert [(error.host, error.rule) for error in pair.decide().health.errors] == [("n3", "member-stopped")]
+
+
+@pytest.mark.parametrize(("error", "level"), [("", "high"), ("connection refused", "medium"), (None, "medium")])
+def test_a_check_that_has_never_passed_fails_a_run_if_its_service_answers(error: str | None, level: str) -> None:
+    pair = Pair()
+    for entry in pair.states.values():
+        entry["status"]["problems"] = [{"code": "check-never-passed", "why": "it fails", "group": KEY, "node": ""}]
+        entry["parts"] = ["runtime"]
+    findings = apply_rules(runtime.RULES, collect_facts(HEARTBEAT, pair.states, clients=build_clients(error))).findings
+    assert [(finding.host, finding.level) for finding in findings] == [("n1", level), ("n2", "medium")]
+
+
+def test_verify_offers_to_accept_a_risk_and_no_outage() -> None:
+    rules = {rule.name: rule for rule in HEARTBEAT.rules}
+    outage, risk = (rules[name].complete(Finding("", "x")) for name in ("clients-not-served", "service-cannot-start"))
+    assert list_acceptable(HEARTBEAT, [outage, risk]) == [risk]

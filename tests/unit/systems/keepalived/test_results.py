@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from checkup_world import build_clients
 from keepalived_group import WEB, Group, parse
 from module_utils.catalogue.rule import apply_rules
 from module_utils.pipeline.planning.assessment import collect_facts
@@ -93,6 +94,16 @@ def test_a_weighted_check_that_fails_everywhere_warns_in_a_run_and_fails_verify(
     assert [finding.is_outage for finding in judge(group).findings] == [False, False]
     (error,) = [finding for finding in judge(group, "slow").findings if finding.is_outage]
     assert "chk (/usr/bin/killall, user keepalived_script)" in error.text
+
+
+@pytest.mark.parametrize(("error", "fails"), [("", True), ("connection refused", False), (None, False)])
+def test_a_check_that_fails_everywhere_fails_a_run_if_its_service_answers(error: str | None, fails: bool) -> None:
+    group = start(health_checks=[{"tcp": "81"}])
+    for host in group.members:
+        read(group, host, error="exit code 1", counts_from=0, is_excused=True)
+    states = {host: {**state, "parts": ["runtime"]} for host, state in group.states.items()}
+    findings = apply_rules(results.RULES, collect_facts(KEEPALIVED, states, clients=build_clients(error))).findings
+    assert [finding.rule for finding in findings if finding.is_outage] == ["check-fails-everywhere"] * fails
 
 
 @pytest.mark.parametrize("host", ["n1", "n2"])

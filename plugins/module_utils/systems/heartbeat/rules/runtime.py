@@ -8,8 +8,9 @@ import functools
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from ....catalogue.clients import are_all_served
 from ....catalogue.differences import number_digests
-from ....catalogue.finding import Finding, NotChecked, Outcome, Value
+from ....catalogue.finding import Finding, Level, NotChecked, Outcome, Value
 from ....catalogue.rule import Rule
 from ..config.status import Status, get_holders, list_held_groups
 from ..types import HeartbeatFacts, HeartbeatRule
@@ -76,16 +77,17 @@ def _check_services(facts: HeartbeatFacts) -> Iterator[Outcome]:
 
 
 def _check_health_checks(facts: HeartbeatFacts) -> Iterator[Finding]:
-    """Only verify and the check-up read the slow facts. The end of a run warns of a check that has never passed."""
+    """A run does not read the slow facts. It only warns of a check that has never passed, unless clients are served."""
+    is_served = are_all_served(facts.clients.offers, facts.clients.answers)
     for finding in _select_reports("health-check-fails", facts):
         is_held = finding.subject in facts.runtimes[finding.host]["held_here"]
         yield replace(finding, stake="service") if is_held else finding
     for host, status in _list_statuses(facts).items():
         for problem in status.get("problems", ()):
             if problem["code"] == NEVER_PASSED:
-                yield Finding(
-                    host, problem["why"], "", problem["group"], level="high" if "slow" in facts.parts else "medium"
-                )
+                is_wrong = is_served and problem["group"] in facts.runtimes[host]["held_here"]
+                level: Level = "high" if is_wrong or "slow" in facts.parts else "medium"
+                yield Finding(host, problem["why"], "", problem["group"], level=level)
 
 
 def _check_cloud_addresses(facts: HeartbeatFacts) -> Iterator[Outcome]:

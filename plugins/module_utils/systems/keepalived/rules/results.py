@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from ....catalogue.clients import are_all_served
 from ....catalogue.finding import Finding, Level, NotChecked, Outcome
 from ....catalogue.rule import Rule
 from ..config.calls import PRIMARY_CHECK
@@ -45,6 +46,9 @@ def _check_some_nodes(facts: KeepalivedFacts) -> Iterator[Finding]:
 
 
 def _check_all_nodes(facts: KeepalivedFacts) -> Iterator[Finding]:
+    """A run does not read the slow part. It only warns while a service is down: that may need its VIP to start."""
+    if "slow" not in facts.parts and not are_all_served(facts.clients.offers, facts.clients.answers):
+        return
     everywhere = _list_failing_everywhere(facts)
     for state in list_states(facts).values():
         for failure in state["script_failures"]:
@@ -67,6 +71,7 @@ def _check_notify_scripts(facts: KeepalivedFacts) -> Iterator[Outcome]:
             if failure["kind"] in ("notify", "takeover"):
                 level: Level = "high" if failure["kind"] == "takeover" else "medium"
                 remedy = f"{_TRY_IT}. This is reported until it succeeds, or until you remove {failure['result_path']}"
+                remedy += ". If it only logs, let it end with 0" if failure["kind"] == "takeover" else ""
                 text = f"{describe_failure(failure)} has failed"
                 yield Finding(host, text, subject=failure["name"], level=level, remedy=remedy)
             elif failure["kind"] == "unknown":
@@ -104,8 +109,7 @@ RULES: Sequence[KeepalivedRule] = (
         "check-fails-everywhere",
         "high",
         "failover",
-        # A run does not read the slow part, and so only warns: a service may need its VIP before it can start.
-        needs=["runtime", "slow"],
+        needs=["runtime"],
         check=_check_all_nodes,
         title="A check fails on all nodes",
         consequence="The service is down, or its failure would not move the VIP",
