@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import subprocess
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -116,5 +117,15 @@ def test_a_unit_that_an_interrupted_run_has_written_needs_a_restart(loaded: str)
     with subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as daemon:
         assert daemon.stdout is not None
         daemon.stdout.readline()
-        reasons = validate.list_restart_reasons(lambda _command: (0, "", ""), config, daemon.pid, PATH)
+        reasons = validate.list_restart_reasons(lambda _command: (0, "", ""), config, daemon.pid, PATH, 0)
     assert reasons == ([] if old == new else ["the settings of its unit have changed"])
+
+
+@pytest.mark.parametrize("is_loaded", [False, True])
+def test_a_unit_that_an_interrupted_run_has_repaired_needs_a_restart(is_loaded: bool, tmp_path: Path) -> None:
+    path = tmp_path / "steadfast.conf"
+    path.write_text("Nice=2")
+    config: Any = {"conf": {"path": PATH}, "version": "", "drop_in": {"path": [str(path)], "content": "Nice=2"}}
+    loaded_at = path.stat().st_mtime + (1 if is_loaded else -1)
+    reasons = validate.list_restart_reasons(lambda _command: (0, "", ""), config, 0, PATH, loaded_at)
+    assert reasons == ([] if is_loaded else [f"it has not loaded {path}"])

@@ -206,15 +206,22 @@ def _check_other_daemon(config: Config) -> list[str]:
     ]
 
 
-def list_restart_reasons(run: Run, config: Config, pid: int, config_file: str) -> list[str]:
-    """Return why a running daemon has to restart, apart from changes in keepalived.conf."""
+def list_restart_reasons(run: Run, config: Config, pid: int, config_file: str, loaded_at: float) -> list[str]:
+    """Return why a running daemon has to restart, apart from changes in keepalived.conf.
+
+    ``loaded_at``: the time of its start or its last reload.
+    """
+    drop_in = config["drop_in"]["path"][0]
     reasons = []
     if config_file != config["conf"]["path"]:
         reasons.append(f"it reads {config_file}, not {config['conf']['path']}")
     if systemd.read_revision(pid) != systemd.parse_revision(config["drop_in"]["content"]):
         reasons.append("the settings of its unit have changed")
-    elif systemd.is_edited(read_text(config["drop_in"]["path"][0]), config["drop_in"]["content"]):
+    elif systemd.is_edited(read_text(drop_in), config["drop_in"]["content"]):
         reasons.append("the settings of its unit were edited by hand")
+    elif read_text(drop_in) == config["drop_in"]["content"] and _is_newer(drop_in, loaded_at):
+        # An interrupted run may have repaired an edit by hand, which leaves the revision as it was.
+        reasons.append(f"it has not loaded {drop_in}")
     if config["version"] and config["version"] not in (versions := packages.read_versions(run, config["package"])):
         reasons.append(f"version {config['version']} is wanted, {versions[0] if versions else 'another'} is installed")
     return reasons
@@ -227,16 +234,18 @@ def _read_running_config(
     if not systemd.is_running(unit):
         return None
     loaded_at = systemd.parse_timestamp(unit, "StateChangeTimestamp")
-    paths = [path for path in (options.config_file, *old_document.included_paths) if os.path.exists(path)]
-    # A file from the future was written while the clock was wrong.
-    reload_reasons = [
-        f"it has not loaded {path}" for path in paths if loaded_at < os.stat(path).st_mtime <= time.time()
-    ]
+    paths = (options.config_file, *old_document.included_paths)
+    reload_reasons = [f"it has not loaded {path}" for path in paths if _is_newer(path, loaded_at)]
     if read_text(options.config_file) != config["conf"]["content"]:
         reload_reasons = ["keepalived.conf has other comments or another layout"]
     reload_reasons += [f"{path} differs" for path in find_differing([config["drop_in"]])]
-    restart_reasons = list_restart_reasons(run, config, systemd.get_main_pid(unit), options.config_file)
+    restart_reasons = list_restart_reasons(run, config, systemd.get_main_pid(unit), options.config_file, loaded_at)
     return RunningConfig(old_document, restart_reasons, reload_reasons)
+
+
+def _is_newer(path: str, loaded_at: float) -> bool:
+    """A file from the future was written while the clock was wrong."""
+    return os.path.exists(path) and loaded_at < os.stat(path).st_mtime <= time.time()
 
 
 def _describe_test_errors(config: Config, lines: Sequence[str]) -> tuple[list[Finding], list[Unmet]]:
