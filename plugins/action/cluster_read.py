@@ -72,6 +72,7 @@ class ActionModule(StepAction):
         result: HostResult = {"errors": [], "_ansible_no_log": self.is_hidden}
         try:
             result["variables"] = self._variables
+            result["accepted"] = list(self.request.acceptance.names)
             if has_settings:
                 result["node"] = self._read_settings()
             result["params"] = self._parse_params(_opens_ports_for_first_start(result))

@@ -38,6 +38,7 @@ from ..plugin_utils.steps.results import (
     ValuesResult,
 )
 from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.variables.acceptance import read_acceptance
 
 
 class Chores(TaskResult):
@@ -107,9 +108,10 @@ class ActionModule(StepAction):
                 names = [*scope.CHORES, *scope.SETTINGS]
             node = prerequisites.read_node(self, variables, prerequisites.describe_play(self, names))
             refuse_old_version(self, "", Footprint())
+            accepted = list(read_acceptance(self.task_vars, self._templar.template).names)
         except ValidationError as error:
             return {**facts, "errors": list_messages(error)}
-        return {**facts, "node": node, "errors": [], "_ansible_no_log": self.is_hidden}
+        return {**facts, "node": node, "accepted": accepted, "errors": [], "_ansible_no_log": self.is_hidden}
 
     def _compute_values(self) -> ValuesResult:
         try:

@@ -46,7 +46,16 @@ class Acceptance:
             return ""
         present = [name for name in self.names if self.is_extra or name.partition(":")[0] not in consents]
         names = list(dict.fromkeys([*present, *(finding.name for finding in acceptable)]))
-        needs_consent = any(finding.refusal == "consent" for finding in acceptable)
+        return self._describe_other_subjects(acceptable) + self._format_way(names, acceptable)
+
+    def _describe_other_subjects(self, findings: Sequence[Finding]) -> str:
+        """Return a line for the names that have the rule of a finding, and another subject. They may be misspelt."""
+        rules = {finding.rule for finding in findings if not self.names_rule(finding)}
+        others = [name for name in self.names if name.partition(":")[0] in rules]
+        return f"{VARIABLE} has {', '.join(others)}. That is another subject: check its spelling.\n" if others else ""
+
+    def _format_way(self, names: Sequence[str], findings: Sequence[Finding]) -> str:
+        needs_consent = any(finding.refusal == "consent" for finding in findings)
         if not needs_consent and not self.is_extra:
             return f"To accept that, write this into the group's variables: {VARIABLE}: {json.dumps(names)}"
         if all(_PLAIN_NAME.fullmatch(name) for name in names):
@@ -56,3 +65,9 @@ class Acceptance:
         if needs_consent:
             return f"This consent counts only on the command line. To give it for one run, use: {option}"
         return f"To accept that, use: {option}"
+
+
+def merge_acceptances(acceptances: Sequence[Acceptance]) -> Acceptance:
+    """Return what counts for a cluster: each name that one of its hosts has."""
+    names = dict.fromkeys(name for acceptance in acceptances for name in acceptance.names)
+    return Acceptance(list(names), any(acceptance.is_extra for acceptance in acceptances))

@@ -14,7 +14,7 @@ from typing import Any
 from ansible.errors import AnsibleError
 from ansible.template import Templar
 
-from ...module_utils.catalogue.acceptance import Acceptance
+from ...module_utils.catalogue.acceptance import Acceptance, merge_acceptances
 from ...module_utils.drill.engine.series import group_steps
 from ...module_utils.drill.engine.types import CONTROLLER, Commands, Drill, Layer, Settings
 from ...module_utils.pipeline.errors import ValidationError, raise_errors, suggest
@@ -98,11 +98,11 @@ class DrillVariables:
         budgets = {} if values["budget_ms"] is None else {"*": values["budget_ms"]}
         return dataclasses.replace(
             Settings(id=f"{time.strftime('%Y%m%dT%H%M%S', time.gmtime())}-{os.getpid()}", **plain),
-            acceptance=self._read_acceptance(nodes[0]),
+            acceptance=self._collect_acceptance(nodes),
             nodes=nodes,
             system=stack.cluster.system,
             layers=[
-                Layer(entry.system, entry.nodes, self._read_acceptance(entry.nodes[0])) for entry in stack.clusters
+                Layer(entry.system, entry.nodes, self._collect_acceptance(entry.nodes)) for entry in stack.clusters
             ],
             may_break=values["confirm"] and not is_check_mode,
             client=self._find_host("drill_client", values["client"]),
@@ -115,6 +115,9 @@ class DrillVariables:
             is_gameday=is_gameday,
             progress=load_progress(report_dir) if is_gameday and values["resume_enabled"] else None,
         )
+
+    def _collect_acceptance(self, nodes: Sequence[str]) -> Acceptance:
+        return merge_acceptances([self._read_acceptance(node) for node in nodes])
 
     def _read_acceptance(self, node: str) -> Acceptance:
         """The list of the cluster's group counts, unless the controller has one."""

@@ -5,8 +5,10 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 from typing import Optional
 
+from ...module_utils.catalogue.acceptance import Acceptance, merge_acceptances
 from ...module_utils.node.gates import GATES
 from ...module_utils.pipeline.errors import group_by_message, raise_errors
 from ...module_utils.pipeline.inventory.members import check_all_present
@@ -32,10 +34,17 @@ def collect_hosts(action: StepAction) -> dict[str, HostResult]:
     return {**HOST.collect(action.own_vars, action.hosts), **collect_others(action)}
 
 
+def add_accepted(acceptance: Acceptance, results: Mapping[str, HostResult]) -> Acceptance:
+    """Add what the other hosts accept. A task that runs once has only the variables of the first one."""
+    others = [Acceptance(to_builtin(result.get("accepted", []))) for result in results.values()]
+    return merge_acceptances([acceptance, *others])
+
+
 def check_acceptance(action: StepAction) -> None:
     """Raise ValidationError if ``ha_accept`` has an unknown name, or the variables of a verb are wrong."""
     usual_names = [rule.name for rule in action.system.rules] + [gate.name for gate in (*action.system.gates, *GATES)]
-    raise_errors(check_accepted_names(action.request.acceptance.names, usual_names))
+    acceptance = add_accepted(action.request.acceptance, collect_hosts(action) if action.stage else {})
+    raise_errors(check_accepted_names(acceptance.names, usual_names))
 
 
 def raise_host_errors(results: Mapping[str, TaskResult]) -> None:
@@ -66,7 +75,8 @@ def collect_cluster(action: StepAction, states: Optional[Mapping[str, CommonStat
         raise_errors(check_all_present(action.system.name, members, absent, list(params)))
     states = {host: to_builtin(states[host]) for host in params}
     variables = {host: results[host]["variables"] for host in params}
-    return Cluster(members, params, states, variables=variables, request=action.request)
+    request = replace(action.request, acceptance=add_accepted(action.request.acceptance, results))
+    return Cluster(members, params, states, variables=variables, request=request)
 
 
 def read_inventory(action: StepAction, excluded: Collection[str]) -> Mapping[str, Variables]:

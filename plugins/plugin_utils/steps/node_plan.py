@@ -25,10 +25,10 @@ from ..runtime.inventory import open_inventory
 from ..runtime.output import CHECK_MODE_OUTCOME, print_section, print_warning
 from ..variables.acceptance import check_accepted_names, read_acceptance
 from .checks import read_validations
-from .cluster import raise_host_errors
+from .cluster import add_accepted, raise_host_errors
 from .history import History, describe_changes, require_install_tag
 from .prerequisites import collect_node_changes, list_gate_findings
-from .results import FILES, VALUES, PlanResult
+from .results import FILES, HOST, VALUES, PlanResult
 from .settings import CONSENTS
 from .step import StepAction
 
@@ -75,6 +75,7 @@ def plan_chores(action: StepAction) -> PlanResult:
 def _decide(action: StepAction, nodes: NodeCluster) -> Plan:
     """Print the warnings, and return the plan. Raises ValidationError with every reason against it."""
     acceptance = read_acceptance(action.task_vars, action._templar.template, list_extra_names(action))
+    acceptance = add_accepted(acceptance, HOST.collect(action.own_vars, action.hosts))
     raise_errors(check_accepted_names(acceptance.names, [gate.name for gate in GATES]))
     errors, warnings, postponed = read_validations(nodes)
     plan = planning.plan_change(nodes)

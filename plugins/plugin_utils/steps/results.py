@@ -106,6 +106,8 @@ class HostResult(TaskResult, total=False):
 
     #: by their full names
     variables: Variables
+    #: its ``ha_accept``
+    accepted: list[str]
     params: Any
     state: Any
     #: only in a run that makes settings or does chores

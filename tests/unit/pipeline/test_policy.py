@@ -159,3 +159,9 @@ def test_a_difference_is_told_with_its_values_and_lines() -> None:
 def test_equal_findings_of_several_hosts_are_one_message() -> None:
     findings = [Finding(host, "it is off", "f:1", rule="r", level="high", remedy="Start it") for host in "ab"]
     assert format_findings(findings) == ["a, b: f:1: it is off. Start it [high: r]"]
+
+
+@pytest.mark.parametrize(("name", "has_hint"), [("open-port:tpc/1", True), ("single-link:tcp/1", False)])
+def test_a_misspelt_subject_gets_a_hint(name: str, has_hint: bool) -> None:
+    advice = Acceptance([name]).format_advice([build_finding()])
+    assert advice.startswith(f"ha_accept has {name}. That is another subject") == has_hint

@@ -157,13 +157,13 @@ class CollectionCopy:
         task = {"include_role": {"name": f"steadfast.ha.{self.system}", "tasks_from": entry}}
         return {"hosts": "n1", "gather_facts": False, "tasks": [{"block": [task], "rescue": [{"debug": {}}]}]}
 
-    def run(self, plays: list[dict[str, Any]], *options: str) -> str:
-        """Return all that Ansible prints."""
+    def run(self, plays: list[dict[str, Any]], *options: str, hosts: dict[str, Any] | None = None) -> str:
+        """Return all that Ansible prints. ``hosts`` are more members, with their variables."""
         variables = {**VARIABLES, "ha_system": self.system, f"{self.system}_config_dir": str(self.etc)}
         variables.update({f"heartbeat_{name}_path": str(self.etc / name) for name in ("zipapp", "hbctl")})
         variables.update({f"keepalived_{name}_path": str(self.etc / name) for name in ("sysctl", "tmpfiles")})
         variables.update(dict.fromkeys([f"{self.system}_unit_dir", "keepalived_script_dir"], str(self.etc)))
-        inventory = {"all": {"vars": variables, "children": {self.system: {"hosts": {"n1": {}}}}}}
+        inventory = {"all": {"vars": variables, "children": {self.system: {"hosts": {"n1": {}, **(hosts or {})}}}}}
         (self.directory / "hosts.json").write_text(json.dumps(inventory))
         (self.directory / "plays.json").write_text(json.dumps(plays))
         result = conftest.ansible_playbook(
@@ -183,6 +183,16 @@ def test_a_new_rule_shows_in_plan_verify_and_drills(tmp_path: Path, system: str)
     assert "fatal:" not in plan, plan
     for shown in (plan, verify.partition("fatal:")[2], drill.partition("fatal:")[2]):
         assert "the new rule sees it" in " ".join(shown.split()), output
+
+
+def test_ha_accept_counts_on_any_host_of_a_cluster(tmp_path: Path) -> None:
+    copy = CollectionCopy(tmp_path, "keepalived")
+    copy.append("rules/runtime.py", RULE)
+    health = copy.root / "plugins/action/cluster_health.py"
+    health.write_text(f"{health.read_text()}TRIES = 1\n")
+    output = copy.run([{**copy.role("verify"), "hosts": "all"}], hosts={"n2": {"ha_accept": ["new-rule"]}})
+    assert "[high: not-one-master:web]" in " ".join(output.split()), "both stand-ins are master"
+    assert "new-rule]" not in output
 
 
 @pytest.mark.parametrize(
