@@ -14,6 +14,8 @@ from ..rule import Rule
 from .configs import CONFIG_INVALID
 from .root_commands import START_PROGRAM_UNSAFE
 
+MEMBER_UNKNOWN = "member-unknown"
+
 
 def check_stopped(facts: AnyFacts) -> Iterator[Finding]:
     """Yield the members that are configured and do not run. What that costs is for the rules of the system to say."""
@@ -172,7 +174,7 @@ RULES: Sequence[Rule[Any, Any]] = (
     MEMBER_DRAINED,
     CONFIG_INVALID,
     Rule(
-        "member-unknown",
+        MEMBER_UNKNOWN,
         "medium",
         "failover",
         needs=["files", "runtime", "machine"],

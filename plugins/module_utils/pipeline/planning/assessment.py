@@ -12,6 +12,7 @@ from ...catalogue.facts import NODE_PARTS, Clients, Facts, Machine, Member, Part
 from ...catalogue.finding import Finding
 from ...catalogue.peers import find_peer_hosts, index_hosts
 from ...catalogue.rule import Results, apply_rules
+from ...catalogue.rules.members import MEMBER_UNKNOWN
 from ..endings import SERVICE_ENDS
 from ..errors import ValidationError
 from ..plan import Plan
@@ -115,7 +116,8 @@ def decide_plan(
     and ``consents`` the gates among them that ask for one.
     """
     acceptance = cluster.request.acceptance
-    planned = apply_rules(system.rules, collect_planned_facts(system, cluster))
+    planned_facts = collect_planned_facts(system, cluster)
+    planned = apply_rules(system.rules, planned_facts)
     gates = [Finding(**data) for entry in cluster.validations.values() for data in entry["findings"]]
     gates += findings
     if errors:
@@ -133,6 +135,8 @@ def decide_plan(
         planned.findings = [replace(entry, refusal="never") if entry.may_come else entry for entry in planned.findings]
     new_hosts = _list_new_hosts(cluster, plan)
     running = _apply_before(system, cluster, new_hosts, clients)
+    if cluster.validations and (plan is None or plan.steps):
+        running.findings = _drop_leaving(running.findings, planned_facts)
     verdict = judge_plan(planned, running, [*gates, *(plan.findings if plan else ())], acceptance)
     verdict = fit_remedies(system, verdict, cluster.variables)
     if plan is None or messages or verdict.errors:
@@ -140,6 +144,12 @@ def decide_plan(
         raise RefusalError(verdict.errors, acceptance, messages, consents, verdict)
     health = fit_remedies(system, judge_health(running, acceptance), cluster.variables)
     return Decision(plan, verdict, health, new_hosts, warnings)
+
+
+def _drop_leaving(findings: Sequence[Finding], planned: AnyFacts) -> list[Finding]:
+    """A member that the new files do not name is leaving. If it is still there at the end, the run says so then."""
+    staying = {peer for member in planned.members for peer in member.peers}
+    return [finding for finding in findings if finding.rule != MEMBER_UNKNOWN or finding.subject in staying]
 
 
 def _collect_errors(step: Callable[[], Any], messages: list[str], gates: list[Finding]) -> Any:

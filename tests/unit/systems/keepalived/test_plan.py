@@ -79,6 +79,21 @@ def test_a_former_member_is_stopped_before_the_others_forget_it() -> None:
     assert group.plan().details["former_members"] == [{"name": "n3", "host": "n3", "state": "unknown"}]
 
 
+def test_a_member_that_leaves_is_not_unknown() -> None:
+    group = Group().start()
+    group.members.remove("n3")
+    group.plan()
+    assert "member-unknown" not in group.rules
+
+
+def test_a_member_that_the_new_files_still_name_is_unknown() -> None:
+    instance = {**WEB, "extra": "unicast_peer {\n192.0.2.77\n}"}
+    group = Group(instances=[instance]).start()
+    group.restart_reasons["n3"] = ["x"]
+    assert group.plan().steps
+    assert "member-unknown" in group.rules
+
+
 def test_a_change_of_the_adverts_is_loaded_by_all_at_once() -> None:
     group = Group().start()
     instances = [{**WEB, "addresses": [*WEB["addresses"], {"ip": "192.0.2.101"}]}]
