@@ -78,6 +78,8 @@ def format_report(report: Report, page_path: str) -> str:
         f"{format_summary(report)}\nValues, remedies and commands: {page_path}",
     ]
     if report.clusters:
+        verify = "The check-up has read the nodes, and has sent no request to a VIP. Verify asks as a client:"
+        paragraphs.append("\n  ".join([verify, *(cluster.verify_command for cluster in report.clusters)]))
         drill = "Only a drill proves a failover. This shows its plan; with -e drill_confirm=yes it breaks the cluster:"
         paragraphs.append("\n  ".join([drill, *(cluster.drill_command for cluster in report.clusters)]))
     return to_printable("\n\n".join(filter(None, paragraphs)))

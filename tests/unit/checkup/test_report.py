@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import dataclasses
 import os
+import re
 import shutil
 import subprocess
 import tempfile
@@ -76,6 +77,7 @@ def test_a_silent_host_and_an_unknown_member_are_findings() -> None:
     result = report.build_report(build_estate({"a": "1"}, {"b": "no route"}, peers={"192.0.2.11": "", "c": "f:1"}))
     assert [finding.rule for finding in result.list_open()] == ["host-not-read", "member-unknown"]
     assert text.format_report(result, "").endswith("steadfast.ha.drill -e ha_system=x -e target=a")
+    assert re.search("no request to a VIP.*\n.*steadfast.ha.x_verify -e target=a", text.format_report(result, ""))
 
 
 def build_started_by(uid: int, keys: dict[str, str]) -> Estate:
