@@ -106,6 +106,8 @@ def suggest_service(name: str, machine: Machine, config_directory: str = "/etc/h
     The name that another distribution uses is preferred, also if it is not installed.
     """
     base = name.rsplit(":", 1)[-1]
+    if machine.is_masked(unit := to_unit_name(base)):
+        return None, f"{unit} is masked. Run: systemctl unmask {unit} && systemctl disable {unit}"
     row: tuple[str, ...] = next((row for row in ALIASES if base in row), ())
     others = [other for other in row if other != base]
     for other in others:
@@ -120,7 +122,7 @@ def suggest_service(name: str, machine: Machine, config_directory: str = "/etc/h
     if name in REMEDIES:
         return None, REMEDIES[name]
     if base in machine.list_service_names():
-        return None, "a file of that name is there: make the script executable, or unmask the unit"
+        return None, "a file of that name is there: make the script executable"
     similar = find_nearest(name, machine.list_service_names())
     return similar, "" if similar else "is its package installed?"
 

@@ -376,3 +376,10 @@ def test_a_script_that_obeys_the_mask_of_its_unit_is_absent(
 ) -> None:
     vars(machine).update(executables=(path,), read_file_start=lambda _path: text, is_masked="web.service".__eq__)
     assert (resolve_service(name, machine, "/cfg", arguments) is None) == bool(text)
+
+
+@pytest.mark.parametrize("name", ["apache2", "systemd:apache2"])
+def test_a_masked_service_is_not_called_missing(directory: Write, machine: Any, name: str) -> None:
+    machine.is_masked = "apache2.service".__eq__
+    diagnostic = get_only_diagnostic(check_on_machine(directory(haresources=f"node1 10.0.0.9/24 {name}\n"), machine))
+    assert "apache2.service is masked. Run: systemctl unmask apache2.service" in diagnostic.message
