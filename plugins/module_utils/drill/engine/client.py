@@ -78,9 +78,12 @@ def list_unasked(machine: Machine) -> dict[str, str]:
     if not profile:
         return {}
     if not machine.settings.probes:
-        dropped = [name for name in profile.service_probes if name in machine.dropped_probes]
-        advice = "the client does not reach it. Use another one: -e drill_client=HOST"
-        return {**profile.unasked, **dict.fromkeys(dropped, advice)}
+        dropped = {
+            name: f"{problem}. Correct that, or use another client: -e drill_client=HOST"
+            for name, problem in machine.dropped_probes.items()
+            if name in profile.service_probes
+        }
+        return {**profile.unasked, **dropped}
     # A command may ask any port. So the plan names the others, and no verdict depends on them.
     return {} if _has_command(machine) else _list_unasked_by_user(machine.settings.probes, profile)
 
@@ -148,7 +151,7 @@ def handle_client_test(machine: Machine, host: str, reply: Reply) -> None:
         )
         return
     machine.client = host
-    machine.dropped_probes = list(problems)
+    machine.dropped_probes = dict(problems)
     machine.mysql_probes = reply.probe.get("mysql_probes", [])
     machine.pending = []
     machine.messages += [f"Probes left out: {_format_problems(problems)}."] if problems else []

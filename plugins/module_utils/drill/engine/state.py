@@ -100,7 +100,8 @@ class Machine:
     client: str = ""
     #: candidate -> why it is not the client
     rejected_clients: dict[str, str] = field(default_factory=dict)
-    dropped_probes: list[str] = field(default_factory=list)
+    #: the probes that the client has got no good answer for -> why
+    dropped_probes: dict[str, str] = field(default_factory=dict)
     #: see ``ProbeReply``
     mysql_probes: list[str] = field(default_factory=list)
     client_files: dict[str, str] = field(default_factory=dict, repr=False)

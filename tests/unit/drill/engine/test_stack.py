@@ -83,8 +83,9 @@ def test_a_service_that_no_probe_asks_is_not_tested() -> None:
     named = replace(PROFILE, probes=[*PROFILE.probes, page], service_probes=["keys", "page"], unasked={"dns": "why"})
     assert list(list_unasked(World(profile=named).play(probes=[page]))) == ["dns", "port 7000"]
     machine = World(profile=replace(PROFILE, unasked={"dns": "why"}, service_probes=["keys"])).play()
-    machine.dropped_probes = ["keys"]
+    machine.dropped_probes = {"keys": "error 1129: the host is blocked"}
     assert list(list_unasked(machine)) == ["dns", "keys"]
+    assert list_unasked(machine)["keys"].startswith("error 1129: the host is blocked. Correct that")
 
 
 def test_the_plan_names_the_ports_that_are_left_to_a_command() -> None:
