@@ -192,6 +192,14 @@ def test_an_archive_of_another_version_is_not_installed(machine: FakeMachine) ->
     assert not Path(config["home"]).exists()
 
 
+def test_an_archive_that_cannot_be_unpacked_leaves_nothing_on_the_disk(machine: FakeMachine) -> None:
+    config = machine.make_config(version="7.17.29")
+    Path(config["download"]).write_bytes(b"x" * 2000)
+    with pytest.raises(ValidationError, match="If the disk is full, make room in"):
+        install.unpack_program(machine.read_node(), config, "")
+    assert not Path(f"{config['home']}.part").exists()
+
+
 def test_a_node_that_was_stopped_by_hand_needs_only_files_that_differ(machine: FakeMachine) -> None:
     config = machine.make_config(**BASE_VARIABLES)
     assert validate.validate_config(machine.read_node(), config)["reasons"] == ["it does not run"]

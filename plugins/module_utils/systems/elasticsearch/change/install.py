@@ -43,7 +43,13 @@ def unpack_program(node: Node, config: Config, scratch: str) -> str:
             if os.fstat(directory).st_uid != os.getuid() or os.listdir(directory):
                 raise ValidationError(f"another user has replaced {unpacked}. Choose another elasticsearch_prefix")
             options = ["--no-same-owner", "--strip-components=1", "-C", f"/proc/{os.getpid()}/fd/{directory}"]
-            node.run_checked("tar", "-xf", download, *options)
+            try:
+                node.run_checked("tar", "-xf", download, *options)
+            except ValidationError as error:
+                # A part of the program would keep the disk full, also for the node that runs.
+                remove_tree(unpacked)
+                advice = f"If the disk is full, make room in {os.path.dirname(home)}, or set elasticsearch_prefix"
+                raise ValidationError(f"{error}. {advice}") from None
     else:
         unpacked = make_empty_dir(scratch) + home
         is_deb = download.endswith(".deb")
