@@ -44,6 +44,7 @@ def build_machine(host: str, number: int) -> Machine:
         "unknown_ports": [],
         "exposures": {},
         "config_tests": {},
+        "restart_errors": {},
         "unsafe_services": {},
         "sockets": [],
     }

@@ -181,6 +181,8 @@ class Machine(TypedDict):
     exposures: dict[str, Verdict]
     #: each of ``Member.services`` that can test its configuration -> the error, or ''
     config_tests: dict[str, str]
+    #: only with the slow part: each service that runs and would not start again -> why
+    restart_errors: dict[str, str]
     #: with the part slow: each of ``Member.services`` -> why root should not run commands of that unit
     unsafe_services: dict[str, list[str]]
     #: if a member has ``services``: the TCP sockets that wait for clients

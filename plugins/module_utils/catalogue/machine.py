@@ -24,7 +24,7 @@ from ..host.network import read_links, resolve_name
 from ..host.packet_filter import Verdict, choose_worst, judge_stranger, read_tables
 from ..host.process import Run
 from ..host.restarts import read_restarts
-from ..host.service_config import TEST_COMMANDS, run_config_tests
+from ..host.service_config import TEST_COMMANDS, find_restart_errors, run_config_tests
 from ..host.start_programs import read_unsafe_services
 from .exposure import QNETD, Exposure
 from .facts import ClosedPort, Machine, Member, Part
@@ -94,6 +94,7 @@ def read_machine(node: Node, members: Sequence[MemberQuery], *, has_slow_part: b
     hypervisor = run(["systemd-detect-virt", "--vm"])[1].strip()
     running = [member for member in members if member["pid"]]
     services = {name for member in running for name in member["services"]}
+    testable = sorted(services.intersection(TEST_COMMANDS))
     restarts = read_restarts(run, {str(member["pid"]): (member["units"], member["services"]) for member in running})
     return {
         "hostname": os.uname().nodename,
@@ -119,7 +120,8 @@ def read_machine(node: Node, members: Sequence[MemberQuery], *, has_slow_part: b
         "closed_ports": closed_ports,
         "unknown_ports": unknown_ports,
         "exposures": _judge_exposures(node, members),
-        "config_tests": run_config_tests(run, sorted(services.intersection(TEST_COMMANDS))),
+        "config_tests": run_config_tests(run, testable),
+        "restart_errors": find_restart_errors(run, testable) if has_slow_part else {},
         "unsafe_services": read_unsafe_services(run, services) if has_slow_part else {},
         "sockets": [listener for listener in node.listeners if services and listener["protocol"] == "tcp"],
         "clock": [node.started_at, time.time()],

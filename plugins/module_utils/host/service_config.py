@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Lets a well-known service test its configuration on a node where it is stopped."""
+"""Lets a well-known service test its configuration."""
 
 from __future__ import annotations
 
@@ -34,9 +34,25 @@ def run_config_tests(run: Run, units: Iterable[str]) -> dict[str, str]:
     errors = {}
     for unit in units:
         if program := shutil.which(TEST_COMMANDS[unit][0]):
-            is_active = run(["systemctl", "is-active", "--quiet", unit])[0] == 0
-            errors[unit] = "" if is_active else _run_config_test(run, unit, program)
+            errors[unit] = "" if _is_active(run, unit) else _run_config_test(run, unit, program)
     return errors
+
+
+def find_restart_errors(run: Run, units: Iterable[str]) -> dict[str, str]:
+    """Return unit -> why it would not start again, for those that run.
+
+    The test of nginx is left out. It changes the owner of directories that the running workers write to.
+    """
+    errors = {}
+    for unit in units:
+        program = shutil.which(TEST_COMMANDS[unit][0])
+        if program and unit != "nginx" and _is_active(run, unit):
+            errors[unit] = _run_config_test(run, unit, program)
+    return {unit: error for unit, error in errors.items() if error and not error.startswith(NO_RESULT)}
+
+
+def _is_active(run: Run, unit: str) -> bool:
+    return run(["systemctl", "is-active", "--quiet", unit])[0] == 0
 
 
 def _run_config_test(run: Run, unit: str, program: str) -> str:

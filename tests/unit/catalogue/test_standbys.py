@@ -11,6 +11,7 @@ from checkup_world import build_facts, list_findings
 from module_utils.catalogue.facts import Member
 from module_utils.catalogue.rule import apply_rules
 from module_utils.catalogue.rules.standbys import SERVICE_CONFIG, SERVICE_PORT
+from module_utils.host import service_config
 from module_utils.host.listeners import build_offer, parse_listeners
 
 BROKEN = 'unknown directive "garbage" in /etc/nginx/conf.d/x.conf:1'
@@ -69,3 +70,14 @@ def test_another_program_must_not_have_the_port(standbys: list[tuple[str, str]],
         line = f'tcp LISTEN 0 5 {address} *:* users:(("{name}",pid=7,fd=5))'
         facts.machines[f"n{number}"]["sockets"] = parse_listeners(line, {})
     assert [finding.level for finding in list_findings([SERVICE_PORT], facts)] == levels
+
+
+def test_a_running_service_that_would_not_start_again_is_a_warning(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("shutil.which", lambda name: f"/usr/sbin/{name}")
+    monkeypatch.setattr(service_config, "describe_unsafe_command", lambda *_arguments: "")
+    monkeypatch.setattr(service_config, "describe_unsafe_config", lambda *_arguments: "")
+    facts = build_facts("x", [Member(host="n0", pid=7, services=["haproxy", "nginx"])])
+    facts.machines["n0"]["restart_errors"] = service_config.find_restart_errors(
+        lambda command: (0, "", "") if command[0] == "systemctl" else (1, "", BROKEN), ["haproxy", "nginx"]
+    )
+    assert [(entry.subject, entry.level) for entry in list_findings([SERVICE_CONFIG], facts)] == [("haproxy", "medium")]

@@ -47,6 +47,10 @@ def _check_config_tests(facts: AnyFacts) -> Iterator[Outcome]:
     able: dict[str, list[str]] = {}
     foreign = _list_started_elsewhere(facts)
     for member in facts.running:
+        for unit, error in facts.machines[member.host]["restart_errors"].items():
+            if unit in member.services and unit not in foreign:
+                text = f"{unit} runs, but would not start again: {error}"
+                yield Finding(member.host, text, subject=unit, level="medium")
         for unit, error in facts.machines[member.host]["config_tests"].items():
             if unit not in member.services or unit in foreign:
                 continue
@@ -101,8 +105,8 @@ SERVICE_CONFIG: Rule[Any, Any] = Rule(
     "failover",
     needs=["runtime", "machine"],
     check=_check_config_tests,
-    title="A service would not start on a standby node",
-    consequence="The takeover fails",
+    title="A service would not start with its files",
+    consequence="A takeover or a restart fails",
     remedy="Correct its configuration there",
     source="the program's own test",
 )
