@@ -38,6 +38,10 @@ security_fixes:
     and does not count if only ordinary users run it. If you start a service by hand under such an account, name that in ``tomcat_user``,
     ``redis_cluster_service_user`` or ``elasticsearch_service_user``.
   - checkup - a local user could keep the real Apache from being read, by an application whose name is not UTF-8.
+  - >-
+    heartbeat, keepalived, pacemaker - a local user could decide a health check of a busy service, by a long queue at a Unix socket. Only the connections of
+    the service's own accounts count now.
+  - node - after a change of ``SYSTEM_service_name``, the former firewall openings stayed. The next run removes them when the former unit is gone.
 
 bugfixes:
   - >-
@@ -98,6 +102,21 @@ bugfixes:
   - drill - the events lacked the logs of mod_jk, Apache, corosync, the services, keepalived's checks, further instances on a node, and the stopped node.
   - drill - passwords, session ids and queries of URLs in a log line are masked in the report.
   - tomcat - the first run no longer warns that the balancers have no VIP. The next plan, verify and the check-up do.
+  - >-
+    tomcat - a first run could fail with ``sessions-not-copied``, because a Tomcat missed a session of the role's own check. While all start, that check
+    leaves none.
+  - heartbeat, keepalived - a run ended green although a health check could not pass, as with a wrong port. It now fails if the service answers at the VIP.
+  - keepalived - the daemon is restarted if an interrupted run has repaired a unit that was edited by hand.
+  - keepalived - the message about a failed notify script says what to do if it only logs.
+  - heartbeat - a masked service is named as masked, with the command that unmasks it.
+  - heartbeat, keepalived, pacemaker - verify and the check-up warn if a running HAProxy or Apache would not start again.
+  - The variable ``ha_accept`` counts for a cluster if any of its hosts has it. A refusal points at a name with another subject, which may be misspelt.
+  - Verify no longer offers ``ha_accept`` for an outage.
+  - Verify gives the reason for each thing that it has not checked.
+  - A run that removes a member no longer warns of ``member-unknown`` for it.
+  - checkup - with two systems on a host, each was warned of the updates of the other. The report also says that it has sent no request to a VIP.
+  - drill - if an outage is not tested, the reason has the answer of the server, such as error 1129 of MariaDB.
+  - elasticsearch - an archive that could not be unpacked left its files on the full disk. The message now says where to make room.
 
 breaking_changes:
   - >-
@@ -162,3 +181,98 @@ minor_changes:
   - pacemaker - meta attributes, defaults and properties may have your own names. ``ha_accept`` accepts a near miss as ``misspelt-option``.
   - pacemaker - the keys of Pacemaker Remote and ``fence_xvm`` are distributed. See ``pacemaker_remote_key`` and ``pacemaker_fence_xvm_key``.
   - docs - each system has one short page for the first day, with a picture. Topics that few need have pages of their own.
+
+known_issues:
+  - >-
+    If a host has two clusters of one system, an uninstall can remove only both, because the node has one record for each system. It refuses while the other
+    is in use. To keep one, remove the other by hand.
+  - all roles - a run costs the controller more time and memory than with 1.0.0, because it reads and checks more. See ``docs/run-times.md``.
+  - all roles - a run that loses its lock finishes its present step before it stops. Half a step could leave a daemon stopped.
+  - all roles - as root on a node without sudo, set ``ansible_user`` to root. Ansible leaves sudo out only if it knows the user. The error says so.
+  - >-
+    all roles - if a task fails in a step of all members, such as the installation, Ansible ends the play for all hosts. It has no way to end it for one
+    cluster. To run your handlers then, set ``force_handlers``.
+  - >-
+    all roles - in your own play, a service that was down before can still fail a restart of Tomcat, or a new VIP, node or health check. The role cannot tell
+    that from a fault of its change. Repair the service first.
+  - >-
+    all roles - to go on without a replica, or without the copies of sessions, you may have to accept several findings in turn. Some arise only from the step
+    that you have accepted. Each refusal prints the next.
+  - checkup - it sends no request to a VIP, because it does not know the ports and pages of your clients. Run the verify command that it prints.
+  - >-
+    drill - a stopped service has the budget of a frozen one, because the timers promise no more. For a stricter one, set ``drill_budgets``. A cloud address
+    needs a VIP beside it, which the probes ask.
+  - >-
+    elasticsearch - the role does not check for room before it copies its archive, because the size is known only afterwards. After "No space left on device",
+    make room and run again.
+  - >-
+    heartbeat daemon - it does not start while a service of ``haresources`` is masked, because it cannot ask whether that service still runs. Unmask that
+    unit, and disable it instead.
+  - heartbeat daemon - while the timers of two nodes differ, it can report a link as dead. Each node judges by its own. Finish the run that changes them.
+  - >-
+    heartbeat daemon - who can record and hold back heartbeats can delay a takeover by some seconds. That looks like a slow network. Give the heartbeats a
+    network of their own.
+  - >-
+    keepalived - a master whose health check fails gives up the VIP also if keepalived is stopped on all peers, or if a router or a cloud hides that they are
+    off. A backup is silent in VRRP, so a stopped one looks the same. The VIP returns when the check passes. Drain a peer instead of stopping it. A check in
+    ``keepalived_scripts`` without a weight always gives it up.
+  - >-
+    keepalived - verify does not know the result of a notify line in ``extra`` or in your own template, because keepalived keeps none. It says so. Use the key
+    ``notify``, and take its lines from the role's template.
+  - >-
+    keepalived and heartbeat - the VIP stays on a node whose firewall drops new connections and admits established ones. The node cannot tell that from a rule
+    that admits only your clients. Verify fails then, so run it after each change of a firewall.
+  - >-
+    keepalived, heartbeat and pacemaker - verify tests the configuration of nginx only where it is stopped, because ``nginx -t`` can change the owner of its
+    directories. Test it yourself after a change, above all if a notify script restarts it.
+  - >-
+    keepalived, heartbeat and pacemaker - an nginx that has no connection to spare passes its check, also if its backend is deadlocked. A slow backend looks
+    the same. Verify fails then. Add a check that asks the backend itself.
+  - >-
+    node - ``nft flush ruleset`` removes the rules of the role until the next run or boot. That is what the command does, and verify fails then. Run
+    ``systemctl restart steadfast-firewall`` after it.
+  - >-
+    node - after a change of ``SYSTEM_service_name``, the former openings stay as long as the former unit has a file. It may be a second cluster that is
+    stopped. Remove that file. If a package owns it, remove the openings from ``/etc/steadfast/openings.json``. Then run the playbook.
+  - >-
+    pacemaker - if two sets of one resource have the same score and the same parameter, adopt takes the first value, and Pacemaker 2 may use the last. Remove
+    one of them.
+  - pacemaker - a misspelt unit is refused, but the refusal also offers the consent ``service-ends`` for the right one. Correct the name, and give no consent.
+  - pacemaker - one failed resource gives two warnings. ``pacemaker_cleanup`` clears the failure.
+  - pacemaker - with ``pgsqlms``, the cluster stays down after all nodes have crashed. Allow the start as ``docs/examples/postgresql.md`` shows.
+  - >-
+    redis_cluster - a master that is back from a power failure before a failover lacks the writes of its last second, and its replica copies that. Redis
+    writes its file once a second. Set ``redis_cluster_append_fsync`` to ``always`` if that matters.
+  - >-
+    redis_cluster, elasticsearch, tomcat - a local user can take the port of a stopped daemon, and read what clients send without TLS, on loopback or where
+    the role has closed no cluster port. Linux gives a free port to any user. If you do not trust local users, turn on TLS, or set ``node_manage_firewall`` to
+    true for a cluster.
+  - >-
+    redis_cluster, elasticsearch - ``--check`` does not test whether a restore or the shards of a node have room, and warns of that. The test is a part of the
+    step itself. The real run makes it first.
+  - redis_cluster - a run only warns of ``masters-on-one-machine``, because the failback ends it. ``redis_cluster_verify`` fails for it.
+  - >-
+    site - keepalived is always built last, because its checks need the services. If applications need its VIP first, as for a database, run the playbooks of
+    the systems in your own order.
+  - tomcat - a client that repeats a request which fills the heap can end each Tomcat in turn. No balancer can know what a request will cost.
+  - >-
+    tomcat - when all Tomcats start at once, one can miss the sessions that users make meanwhile. Tomcat asks only one peer, which may be starting too. Verify
+    then fails with ``sessions-not-copied``. Restart the Tomcat that it names, or wait until these sessions have ended.
+  - >-
+    tomcat - after a cut, a Tomcat lacks the sessions of that time, because Tomcat copies all only at its start. So a second drill can be refused. Run
+    ``tomcat_restart`` first.
+  - >-
+    tomcat - with ``tomcat_send_options=8``, copies lack attributes of many new sessions, because Tomcat then keeps no order. Verify warns, and a restart
+    needs your consent. Use 6.
+  - tomcat - copies of sessions are compared by their ids and the names of their attributes, and not by values. Equal objects need not have equal bytes.
+  - >-
+    tomcat - if the inventory has no balancer, only its secret protects the AJP port. The role does not know whom to admit. To close it, set
+    ``node_manage_firewall`` to true, and name your balancers in ``node_firewall_openings``.
+  - tomcat - Tomcat's farm deployer and its manager application delete the files of a mount inside ``webapps/NAME``. Mount it elsewhere.
+  - >-
+    tomcat - with ``tomcat_manager=backup``, or with session ids in URLs, a crash during a takeover can end a session. Tomcat changes its id before the user
+    learns the new one. Keep ``sticky_session`` on.
+  - >-
+    keepalived - a failed notify script of the master counts as an outage, also if it only logs. The role cannot know what it is for. Let such a script end
+    with 0.
+  - all roles - in an upgrade, ``--diff`` also prints the role's own scripts, because they change. For the plan alone, use only ``--check``.
