@@ -12,6 +12,7 @@ from module_utils.catalogue.facts import NODE_PARTS, Clients, Facts, Machine, Me
 from module_utils.catalogue.finding import Finding, Outcome
 from module_utils.catalogue.output import format_problem
 from module_utils.catalogue.rule import Rule, apply_rules
+from module_utils.host.listeners import build_offer
 from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.pipeline.planning.policy import judge_health
 from module_utils.pipeline.refusal import Verdict
@@ -84,9 +85,9 @@ def judge_states(system: AnySystem, states: Mapping[str, Any], absent: Sequence[
 
 def build_clients(error: str | None) -> Clients:
     """Return what a node has got from a web server at the VIP of n1. None: it has found no port to ask."""
-    offer: Any = {"name": "web", "addresses": ["192.0.2.100"], "has_services": True}
+    offer = build_offer("web", ["192.0.2.100"], ["nginx"], [])
     answer: Any = {"address": "192.0.2.100", "port": 80, "error": error, "is_local": False}
-    return Clients(answers={"n2": [] if error is None else [answer]}, offers={"n1": [offer]})
+    return Clients([], answers={"n2": [] if error is None else [answer]}, offers={"n1": [offer]})
 
 
 class Sorted(NamedTuple):

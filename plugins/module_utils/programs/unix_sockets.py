@@ -53,8 +53,8 @@ def read_longest_queue(uids: Collection[int]) -> UnixQueue:
     except OSError:
         return UnixQueue("", 0, [])  # The kernel lacks the module unix_diag.
     connections = [entry for entry in sockets if entry.state == ESTABLISHED and entry.inode]
-    own = {entry.inode for entry in connections if entry.uid in uids}
-    queues = {entry.address: len(own.intersection(entry.waiting)) for entry in sockets if entry.state == LISTEN}
+    own_inodes = {entry.inode for entry in connections if entry.uid in uids}
+    queues = {entry.address: len(own_inodes.intersection(entry.waiting)) for entry in sockets if entry.state == LISTEN}
     if not any(queues.values()):
         return UnixQueue("", 0, [])
     address = max(queues, key=queues.__getitem__)

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+from checkup_world import build_clients
 from keepalived_group import PATH, Group, parse
 from module_utils.catalogue.facts import Clients
 from module_utils.catalogue.finding import Finding
@@ -175,6 +176,7 @@ def build_failing_everywhere(directory: Path) -> Scene:
     scene = build_sound(directory)
     for state in scene.cluster.states.values():
         fail_script(state)
+    scene.clients = build_clients("")
     return scene
 
 

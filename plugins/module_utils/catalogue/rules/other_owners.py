@@ -26,8 +26,8 @@ def _check_hosts_file(facts: AnyFacts) -> Iterator[Finding]:
 def _select_own(facts: AnyFacts, host: str, units: Iterable[str]) -> list[str]:
     """Return the units without those that belong only to another cluster of the host."""
     by_pid = facts.machines[host]["units_by_pid"]
-    own = {unit for member in facts.members if member.host == host for unit in by_pid.get(str(member.pid), ())}
-    others = {unit for names in by_pid.values() for unit in names} - own
+    own_units = {unit for member in facts.members if member.host == host for unit in by_pid.get(str(member.pid), ())}
+    others = {unit for names in by_pid.values() for unit in names} - own_units
     return [unit for unit in units if unit not in others]
 
 
