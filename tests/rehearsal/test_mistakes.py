@@ -35,7 +35,8 @@ def test_a_health_check_on_the_wrong_port(site: Site) -> None:
     path = site.directory / "group_vars/keepalived.yml"
     path.write_text(path.read_text().replace("http://127.0.0.1/", "http://127.0.0.1:8080/"))
     assert site.rehearse() == 1
-    assert "8080" in site.find_failure()[1]
+    title, cause = site.find_failure()
+    assert (title, "8080" in cause) == ("First run", True)
 
 
 def test_a_task_that_is_not_idempotent(site: Site) -> None:
