@@ -8,10 +8,11 @@ from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from module_utils.catalogue.acceptance import Acceptance
-from module_utils.catalogue.facts import NODE_PARTS, Facts, Machine, Member
+from module_utils.catalogue.facts import NODE_PARTS, Clients, Facts, Machine, Member
 from module_utils.catalogue.finding import Finding, Outcome
 from module_utils.catalogue.output import format_problem
 from module_utils.catalogue.rule import Rule, apply_rules
+from module_utils.host.listeners import build_offer
 from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.pipeline.planning.policy import judge_health
 from module_utils.pipeline.refusal import Verdict
@@ -34,6 +35,7 @@ def build_machine(host: str, number: int) -> Machine:
         "update_time": "",
         "needrestart_units": [],
         "updated_packages": {},
+        "units_by_pid": {},
         "lost_names": [],
         "clock": [0.1, -0.1],
         "starts_at_boot": {},
@@ -43,6 +45,7 @@ def build_machine(host: str, number: int) -> Machine:
         "unknown_ports": [],
         "exposures": {},
         "config_tests": {},
+        "restart_errors": {},
         "unsafe_services": {},
         "sockets": [],
     }
@@ -78,6 +81,13 @@ def judge_states(system: AnySystem, states: Mapping[str, Any], absent: Sequence[
     facts = collect_facts(system, states, absent=absent)
     list_findings(system.rules, facts)
     return judge_health(apply_rules(system.rules, facts), Acceptance())
+
+
+def build_clients(error: str | None) -> Clients:
+    """Return what a node has got from a web server at the VIP of n1. None: it has found no port to ask."""
+    offer = build_offer("web", ["192.0.2.100"], ["nginx"], [])
+    answer: Any = {"address": "192.0.2.100", "port": 80, "error": error, "is_local": False}
+    return Clients([], answers={"n2": [] if error is None else [answer]}, offers={"n1": [offer]})
 
 
 class Sorted(NamedTuple):

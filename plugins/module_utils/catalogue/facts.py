@@ -161,6 +161,8 @@ class Machine(TypedDict):
     needrestart_units: list[str]
     #: the same for automatic updates: unit -> the package whose update restarts it
     updated_packages: dict[str, str]
+    #: pid of a member -> those of these units that belong to it. A check-up has the members of all systems.
+    units_by_pid: dict[str, list[str]]
     #: the names of members that cloud-init takes out of /etc/hosts at the next boot
     lost_names: list[str]
     #: the clock of the host when the reading began and ended. The controller subtracts its own.
@@ -179,6 +181,8 @@ class Machine(TypedDict):
     exposures: dict[str, Verdict]
     #: each of ``Member.services`` that can test its configuration -> the error, or ''
     config_tests: dict[str, str]
+    #: only with the slow part: each service that runs and would not start again -> why
+    restart_errors: dict[str, str]
     #: with the part slow: each of ``Member.services`` -> why root should not run commands of that unit
     unsafe_services: dict[str, list[str]]
     #: if a member has ``services``: the TCP sockets that wait for clients

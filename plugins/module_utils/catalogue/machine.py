@@ -24,7 +24,7 @@ from ..host.network import read_links, resolve_name
 from ..host.packet_filter import Verdict, choose_worst, judge_stranger, read_tables
 from ..host.process import Run
 from ..host.restarts import read_restarts
-from ..host.service_config import TEST_COMMANDS, run_config_tests
+from ..host.service_config import TEST_COMMANDS, find_restart_errors, run_config_tests
 from ..host.start_programs import read_unsafe_services
 from .exposure import QNETD, Exposure
 from .facts import ClosedPort, Machine, Member, Part
@@ -94,8 +94,8 @@ def read_machine(node: Node, members: Sequence[MemberQuery], *, has_slow_part: b
     hypervisor = run(["systemd-detect-virt", "--vm"])[1].strip()
     running = [member for member in members if member["pid"]]
     services = {name for member in running for name in member["services"]}
-    units = {unit for member in running for unit in member["units"]}
-    needrestart_units, updated_packages = read_restarts(run, units, services)
+    testable = sorted(services.intersection(TEST_COMMANDS))
+    restarts = read_restarts(run, {str(member["pid"]): (member["units"], member["services"]) for member in running})
     return {
         "hostname": os.uname().nodename,
         "physical_id": read_machine_id(),
@@ -110,8 +110,9 @@ def read_machine(node: Node, members: Sequence[MemberQuery], *, has_slow_part: b
             for path in glob.glob(f"/proc/sys/{pattern}")
         },
         "update_time": _read_update_time(run),
-        "needrestart_units": needrestart_units,
-        "updated_packages": updated_packages,
+        "needrestart_units": restarts.needrestart_units,
+        "updated_packages": restarts.updated_packages,
+        "units_by_pid": restarts.units_by_pid,
         "lost_names": _list_lost_names(members),
         "starts_at_boot": {unit: systemd.starts_at_boot(run, unit) for member in members for unit in member["units"]},
         "changed_files": {str(member["pid"]): _list_changed_files(run, member) for member in running},
@@ -119,7 +120,8 @@ def read_machine(node: Node, members: Sequence[MemberQuery], *, has_slow_part: b
         "closed_ports": closed_ports,
         "unknown_ports": unknown_ports,
         "exposures": _judge_exposures(node, members),
-        "config_tests": run_config_tests(run, sorted(services.intersection(TEST_COMMANDS))),
+        "config_tests": run_config_tests(run, testable),
+        "restart_errors": find_restart_errors(run, testable) if has_slow_part else {},
         "unsafe_services": read_unsafe_services(run, services) if has_slow_part else {},
         "sockets": [listener for listener in node.listeners if services and listener["protocol"] == "tcp"],
         "clock": [node.started_at, time.time()],
