@@ -106,6 +106,7 @@ bugfixes:
     tomcat - a first run could fail with ``sessions-not-copied``, because a Tomcat missed a session of the role's own check. While all start, that check
     leaves none.
   - heartbeat, keepalived - a run ended green although a health check could not pass, as with a wrong port. It now fails if the service answers at the VIP.
+  - keepalived - a run that a new check had stopped at a backup gave that check to the master when it was repeated, so that the VIP ended. It is now refused.
   - keepalived - the daemon is restarted if an interrupted run has repaired a unit that was edited by hand.
   - keepalived - the message about a failed notify script says what to do if it only logs.
   - heartbeat - a masked service is named as masked, with the command that unmasks it.
@@ -235,11 +236,11 @@ known_issues:
     node - after a change of ``SYSTEM_service_name``, the former openings stay as long as the former unit has a file. It may be a second cluster that is
     stopped. Remove that file. If a package owns it, remove the openings from ``/etc/steadfast/openings.json``. Then run the playbook.
   - >-
-    pacemaker - if two sets of one resource have the same score and the same parameter, adopt takes the first value, and Pacemaker 2 may use the last. Remove
-    one of them.
-  - pacemaker - a misspelt unit is refused, but the refusal also offers the consent ``service-ends`` for the right one. Correct the name, and give no consent.
-  - pacemaker - one failed resource gives two warnings. ``pacemaker_cleanup`` clears the failure.
-  - pacemaker - with ``pgsqlms``, the cluster stays down after all nodes have crashed. Allow the start as ``docs/examples/postgresql.md`` shows.
+    pacemaker - with ``pgsqlms``, the cluster stays down after all nodes have crashed, because an old primary could lose writes. Allow the start as
+    ``docs/examples/postgresql.md`` shows.
+  - >-
+    pacemaker - verify does not miss a resource of ``pacemaker_cib_template`` that an operator has deleted, because it cannot render the templates of your
+    play. A run with ``--check`` shows it.
   - >-
     redis_cluster - a master that is back from a power failure before a failover lacks the writes of its last second, and its replica copies that. Redis
     writes its file once a second. Set ``redis_cluster_append_fsync`` to ``always`` if that matters.

@@ -222,12 +222,23 @@ def _list_changed_files(run: Run, member: MemberQuery) -> list[str]:
         changed = [
             path for path in member["paths"] if os.path.exists(path) and read_at < os.path.getmtime(path) <= time.time()
         ]
-        program = os.readlink(f"/proc/{member['pid']}/exe")
-        libraries = re.findall(r"(?m) (/usr/lib\S+\.so\S* \(deleted\))$", read_text(f"/proc/{member['pid']}/maps"))
-        # One is enough to ask for the restart.
-        replaced = [path for path in (program, *sorted(libraries)) if path.endswith(" (deleted)")]
-        changed += [path.removesuffix(" (deleted)") for path in replaced[:1]]
+    changed += _list_replaced_code(member["pid"])
+    # Our exceptions for needrestart are also for these.
+    services = [f"{name}.service" for name in member["services"] if re.fullmatch(r"[\w@.-]+", name)]
+    for name, unit in systemd.read_units(run, services, "MainPID").items():
+        changed += [f"{path} of {name}" for path in _list_replaced_code(systemd.get_main_pid(unit))]
     return changed
+
+
+def _list_replaced_code(pid: int) -> list[str]:
+    """Return the program or one library of a process, if it was replaced. One is enough to ask for the restart."""
+    try:
+        program = os.readlink(f"/proc/{pid}/exe")
+        libraries = re.findall(r"(?m) (/usr/lib\S+\.so\S* \(deleted\))$", read_text(f"/proc/{pid}/maps"))
+    except OSError:  # The process has ended.
+        return []
+    replaced = [path for path in (program, *sorted(libraries)) if path.endswith(" (deleted)")]
+    return [path.removesuffix(" (deleted)") for path in replaced[:1]]
 
 
 def add_parts(state: StateParts, node: Node, parts: Collection[Part], members: Sequence[Member[Any, Any]]) -> None:

@@ -1,10 +1,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The unit of a cluster's service is the user's own: verify reports it, and a daily run does not read it."""
+"""The unit of a cluster's service is the user's own. Verify reports what is wrong with it."""
 
 from __future__ import annotations
 
 import os
+import shutil
+import subprocess
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -37,3 +39,24 @@ def test_a_service_that_runs_a_users_script_as_root(tmp_path: Path, parts: Any, 
     facts: Any = build_facts("x", [member])
     facts.machines["a"] = state["machine"]
     assert [finding.subject for finding in apply_rules([START_PROGRAM_UNSAFE], facts).findings] == units
+
+
+def test_a_service_whose_program_was_replaced_waits_for_a_restart(tmp_path: Path) -> None:
+    program = Path(shutil.copy("/bin/sleep", tmp_path))
+    with subprocess.Popen([program, "60"]) as service:
+
+        def run(command: Sequence[str]) -> tuple[int, str, str]:
+            if command[0] == "ip":
+                return 0, "[]", ""
+            return 0, f"Id=app.service\nMainPID={service.pid}" if "--property=Id,MainPID" in command else "", ""
+
+        def list_changed() -> Any:
+            state: Any = {}
+            add_parts(state, Node(run, ""), ["machine"], [Member(host="a", pid=os.getpid(), services=["app"])])
+            return [path for path in state["machine"]["changed_files"][str(os.getpid())] if str(tmp_path) in path]
+
+        before = list_changed()
+        program.unlink()
+        after = list_changed()
+        service.kill()
+    assert (before, after) == ([], [f"{program} of app.service"])

@@ -201,6 +201,11 @@ def add_failure(state: Any) -> None:
     state["expectation"]["tolerates"] = ["failures"]
 
 
+def revoke_ticket(state: Any) -> None:
+    state["resources"]["web-server"]["active"] = False
+    state["cib"]["missing_tickets"] = {"web-server": "paris"}
+
+
 def take_port(state: Any) -> None:
     if state["corosync"]["id"] == 1:
         offer = {"name": "web-vip", "addresses": [VIP], "has_services": True, "other_listeners": []}
@@ -266,6 +271,7 @@ EXAMPLES: dict[str, Example] = {
     "failed-action": example(on_all=add_failure),
     "fail-counts": example(cib=("<status />", FAIL_COUNT)),
     "move-left-over": example(cib=("<constraints>", BAN)),
+    "ticket-missing": example(on_all=revoke_ticket),
     "resource-stopped": example(on_all=put("resources/web-server", active=False, target_role="Stopped")),
     "monitor-paused": example(on_all=put("cib", paused_monitors=["web-vip"])),
     "resource-misplaced": example(on_second=put("local/web-server", is_active=True)),

@@ -228,7 +228,7 @@ RULES: Sequence[Rule[Any, Any]] = (
         title="A process is older than its files",
         consequence="The next restart is the first test of these files",
         remedy="Check the change. Then reload or restart the members, one at a time. "
-        "After an update, use the playbook steadfast.ha.maintain",
+        "After an update, run steadfast.ha.maintain -e maintain_reboot=yes",
         source="proc(5)",
     ),
 )

@@ -155,6 +155,27 @@ def test_the_address_of_another_machine_is_noticed() -> None:
     assert "is the default gateway" in group.get_error()
 
 
+@pytest.mark.parametrize(
+    ("size", "state", "is_refused"),
+    [(2, {}, True), (3, {}, False), (2, {"is_in_maintenance": True}, False), (2, {"not_primary": ["web"]}, False)],
+    ids=["no standby", "another standby", "drained", "a replica"],
+)
+def test_a_check_that_has_stopped_a_run_does_not_reach_the_master_in_the_next(
+    size: int, state: dict[str, Any], is_refused: bool
+) -> None:
+    group = Group(size).start()
+    group.set_variables(instances=[{**WEB, "track_scripts": ["a"]}], scripts=[{"name": "a", "command": "/bin/false"}])
+    for host in group.members[1:]:
+        group.run_file(host, group.render(host))
+    group.states["n2"]["instances"]["web"]["state"] = "fault"
+    group.states["n2"].update(problems=["web is in state fault"], **state)
+    if is_refused:
+        assert group.get_error().endswith("ha_accept=new-check-fails:web")
+        # A corrected check is tried on n2 first.
+        group.variables["scripts"] = [{"name": "a", "command": "/bin/true"}]
+    assert group.list_steps()[-1] == ("n1", "reload")
+
+
 def build_by_hand(text: str, **instance: Any) -> Group:
     """Return a pair that runs a file that the role did not write."""
     group = Group(2, replace_config=True, instances=[{**WEB, "mode": "multicast", **instance}])

@@ -4,11 +4,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TypedDict
 
 from ....catalogue.finding import Finding
+from ....catalogue.new_checks import NEW_CHECK_FAILS
 from ....catalogue.rule import Gate
 from ....host.availability import PackageRequest, build_request
 from ....pipeline import endings
@@ -80,6 +81,7 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
         interruptions = [replace(finding, remedy=f"{finding.remedy}. {_KEEP_VALUES}") for finding in interruptions]
     former_members, findings = _find_former_members(cluster)
     findings += [*check_understood(cluster), *new_addresses, *interruptions, *_check_endings(cluster)]
+    findings += _check_new_checks(cluster)
     if errors := [*_check_foreign_files(cluster), *_check_drained(cluster)]:
         raise RefusalError(findings, cluster.request.acceptance, errors)
     is_synchronized = any(validation["synchronized_changes"] for validation in validations.values())
@@ -200,6 +202,25 @@ def _check_endings(cluster: KeepalivedCluster) -> list[Finding]:
         *endings.refuse_endings(source, _list_ending_vips(cluster)),
         *endings.refuse_endings(source.replace("keepalived_instances", "keepalived_virtual_servers"), servers),
     ]
+
+
+def _check_new_checks(cluster: KeepalivedCluster) -> Iterator[Finding]:
+    """Refuse to give the last master a check with which a peer has failed, as in a run that has stopped there."""
+    for host, validation in cluster.validations.items():
+        if set(list_ready_nodes(cluster.states)) - {host}:
+            continue
+        for name in sorted(set(_list_remaining_instances(cluster, host)).intersection(validation["newly_checked"])):
+            if failed := [peer for peer in cluster.states if _fails_with_new_checks(cluster, peer, name)]:
+                text = f"{name} is in state fault on {', '.join(failed)} with the new checks, and would end on {host}"
+                yield NEW_CHECK_FAILS.refuse("", text, "Correct the check, or repair its service first", subject=name)
+
+
+def _fails_with_new_checks(cluster: KeepalivedCluster, host: str, name: str) -> bool:
+    """A drained node and a replica are in state fault on purpose."""
+    state = cluster.states[host]
+    is_in_fault = name in state["instances"] and state["instances"][name]["state"] == "fault"
+    is_intended = state["is_in_maintenance"] or bool(state["not_primary"])
+    return is_in_fault and not is_intended and name not in cluster.validations[host]["newly_checked"]
 
 
 def _check_order(cluster: KeepalivedCluster) -> list[Finding]:

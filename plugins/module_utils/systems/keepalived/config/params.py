@@ -162,7 +162,7 @@ def _check_string(where: str, key: str, text: str, is_keyword_value: bool) -> li
     if key in _UNQUOTED_KEYS and set(text) & set("#!{}"):
         return [f"{where}: the value cannot contain any of # ! {{ }}. Remove them, or write the line into 'extra'"]
     if key not in _UNQUOTED_KEYS and set(text) & set('"\\'):
-        return [f"{where}: the value cannot contain double quotation marks or backslashes. Remove them"]
+        return [f"{where}: the value cannot contain backslashes or double quotation marks. Use single ones"]
     return check_single_line(where, text)
 
 

@@ -64,8 +64,12 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
 
 
 def find_missing_tickets(cib: Element) -> dict[str, str]:
-    """Return resource -> a ticket that it needs to run, and that is not granted. A group stands for its members."""
-    granted = {get_id(ticket) for ticket in cib.findall("status/tickets/*") if parse_boolean(ticket.get("granted"))}
+    """Return resource -> a ticket that it needs to run, and that is revoked or in standby. A group's members count."""
+    granted = {
+        get_id(ticket)
+        for ticket in cib.findall("status/tickets/*")
+        if parse_boolean(ticket.get("granted")) and not parse_boolean(ticket.get("standby"))
+    }
     resources = {get_id(element): element for element in cib.findall("configuration/resources//*")}
     missing = {}
     for constraint in cib.findall("configuration/constraints/rsc_ticket"):

@@ -187,15 +187,21 @@ def _find_stopped_resources(state: State) -> Iterator[Finding]:
     for name, resource in state["resources"].items():
         if resource["target_role"] == "Stopped" and not resource["active"] and name not in state["fencing"]["devices"]:
             yield Finding("", f"{name} is stopped (target-role), and serves no clients", subject=name, is_intended=True)
-        elif not resource["active"] and (ticket := state["cib"]["missing_tickets"].get(name)):
-            yield Finding(
-                "",
-                f"{name} waits for the ticket {ticket}, and serves no clients",
-                subject=name,
-                is_intended=True,
-                remedy="Grant it by booth. Without booth, first make sure that no other site has it",
-                command=f"crm_ticket --ticket {shlex.quote(ticket)} --grant --force",
-            )
+
+
+def _check_tickets(facts: PacemakerFacts) -> Iterator[Finding]:
+    """A run does not read the slow facts, and only warns: a new ticket is granted after it."""
+    for state in list_running_states(facts).values():
+        for name, resource in state["resources"].items():
+            ticket = state["cib"]["missing_tickets"].get(name)
+            if ticket and not resource["active"] and resource["target_role"] != "Stopped":
+                yield Finding(
+                    "",
+                    f"{name} waits for the ticket {ticket}, and serves no clients",
+                    subject=ticket,
+                    is_intended="slow" not in facts.parts,
+                    command=f"crm_ticket --ticket {shlex.quote(ticket)} --grant --force",
+                )
 
 
 def _find_paused_monitors(state: State) -> Iterator[Finding]:
@@ -339,6 +345,18 @@ RULES: Sequence[PacemakerRule] = (
         title="An operator has stopped a resource",
         consequence="It serves no clients",
         remedy="To start it, run crm_resource --resource NAME --meta --delete-parameter target-role",
+        source=MANUAL,
+    ),
+    Rule(
+        "ticket-missing",
+        "high",
+        "service",
+        needs=["runtime"],
+        check=_check_tickets,
+        title="A resource waits for its ticket",
+        consequence="This site serves no clients with it",
+        remedy="Grant it by booth. Without booth, first make sure that no other site has it. End a standby with "
+        "crm_ticket --activate. If this is the passive site, write ticket-missing into its ha_accept",
         source=MANUAL,
     ),
     Rule(

@@ -178,10 +178,13 @@ def test_the_role_renders_it_and_installs_what_its_agents_need(tmp_path: Path) -
         make_run(playbook_dir=tmp_path, cib_template="my.xml.j2").check()
 
 
-@pytest.mark.parametrize(("granted", "missing"), [("false", {"web": "berlin", "vip": "berlin"}), ("true", {})])
-def test_the_members_of_a_group_wait_for_its_ticket(granted: str, missing: dict[str, str]) -> None:
+@pytest.mark.parametrize(
+    ("state", "is_missing"),
+    [('granted="false"', True), ('granted="true" standby="true"', True), ('granted="1"', False)],
+)
+def test_the_members_of_a_group_wait_for_its_ticket(state: str, is_missing: bool) -> None:
     cib = f"""<cib><configuration>
         <resources><group id="web"><primitive id="vip"/></group><primitive id="a"/></resources>
         <constraints><rsc_ticket id="t" rsc="web" ticket="berlin"/></constraints></configuration>
-        <status><tickets><ticket_state id="berlin" granted="{granted}"/></tickets></status></cib>"""
-    assert find_missing_tickets(fromstring(cib)) == missing
+        <status><tickets><ticket_state id="berlin" {state}/></tickets></status></cib>"""
+    assert find_missing_tickets(fromstring(cib)) == ({"web": "berlin", "vip": "berlin"} if is_missing else {})
