@@ -106,6 +106,7 @@ bugfixes:
     tomcat - a first run could fail with ``sessions-not-copied``, because a Tomcat missed a session of the role's own check. While all start, that check
     leaves none.
   - heartbeat, keepalived - a run ended green although a health check could not pass, as with a wrong port. It now fails if the service answers at the VIP.
+  - keepalived - a backup counted as ready for some seconds although its health check had never passed.
   - keepalived - the daemon is restarted if an interrupted run has repaired a unit that was edited by hand.
   - keepalived - the message about a failed notify script says what to do if it only logs.
   - heartbeat - a masked service is named as masked, with the command that unmasks it.

@@ -70,6 +70,9 @@ def test_a_node_is_not_ready_until_its_check_has_passed() -> None:
     assert "has not passed yet" in read(group, "n2")["problems"][0]
     assert read(group, "n2", error="exit code 1", counts_from=30)["problems"]
     assert not read(group, "n2", error="", counts_from=0)["problems"]
+    # Beside a master it has no start period, and keepalived counts the first failures.
+    assert read(group, "n2", error="exit code 1", counts_from=0, has_passed=False)["problems"]
+    assert not read(group, "n2", error="exit code 1", counts_from=0, has_passed=True)["problems"]
 
 
 def test_a_replica_is_healthy_but_no_successor() -> None:

@@ -89,7 +89,9 @@ def _list_failed_checks(state: State, document: Document, failed: Mapping[str, s
         if name.startswith(NO_SERVICE_CHECKS) or any("reverse" in line.words[2:] for line in settings):
             continue
         result = _read_result(call)
-        is_starting = call.kind == "health" and name not in failed and bool(result.get("counts_from", True))
+        # A backup has no start period. It is not ready while keepalived counts its first failures.
+        is_counting = not (result.get("has_passed", True) or result.get("is_excused"))
+        is_starting = call.kind == "health" and name not in failed and bool(result.get("counts_from", 1) or is_counting)
         if is_starting or name in failed or result.get("is_excused"):
             yield ScriptFailure(
                 kind="starting" if is_starting else "check",

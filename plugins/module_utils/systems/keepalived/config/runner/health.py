@@ -36,7 +36,7 @@ def check_health(options: dict[str, str], words: list[str]) -> int:
         return 0
     last = load_record(options["id"])
     if last.get("daemon") != os.getppid():
-        last = {"counts_from": started + float(options["start_period"]), "may_stay": False}
+        last = {"counts_from": started + float(options["start_period"]), "may_stay": False, "has_passed": False}
     send_notice(options)
     router_id = bytes([int(options["router_id"])])
     packets = receive(listeners, options, started + 4 * NOTICE_SECONDS)
@@ -63,6 +63,7 @@ def check_health(options: dict[str, str], words: list[str]) -> int:
             "counts_from": last["counts_from"] if is_starting and is_excused else 0,
             "may_stay": last["may_stay"] and not has_other_master,
             "is_excused": is_excused,
+            "has_passed": last.get("has_passed", True),
         },
     )
     _tell_peers(options, started)

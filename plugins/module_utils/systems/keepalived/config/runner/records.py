@@ -24,6 +24,8 @@ if TYPE_CHECKING:
         #: of a health check: when its last try began, and when its start period ends, or 0 after that
         started: float
         counts_from: float
+        #: of a try that has failed: whether an earlier one has passed
+        has_passed: bool
         #: whether the node may keep the address although the check fails
         may_stay: bool
         #: whether the failure is kept from keepalived: in the start period, or because no peer could serve
