@@ -32,7 +32,7 @@ RESTARTS = {
     "heartbeat": {"heartbeat": True},
     "keepalived": {"keepalived": True, "nginx": False},
     "redis_cluster": {"steadfast-redis@7000": False, "steadfast-redis@7001": False},
-    "tomcat": {"steadfast-tomcat@main": False, "apache2": False},
+    "tomcat": {"steadfast-tomcat@main": True, "apache2": False},
     "pacemaker": {"corosync": False, "pacemaker": False, "nginx": False},
     "elasticsearch": {"elasticsearch": False},
 }

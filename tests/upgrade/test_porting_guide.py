@@ -61,7 +61,7 @@ def list_plugin_promises(path: Path) -> Iterator[Promise]:
 
 
 def test_each_change_is_named(project: Path, former_release: Path) -> None:
-    entries = load((project / "changelogs/fragments/next.yml").read_text(encoding="utf-8"))["breaking_changes"]
+    entries = load((project / "changelogs/fragments/3.0.0.yml").read_text(encoding="utf-8"))["breaking_changes"]
     words = [set(re.findall(r"[\w@-]+", entry)) for entry in entries]
     changes = {key for key, _promise in set(list_promises(former_release)) - set(list_promises(project))}
     assert ("node_info", "wait") in changes

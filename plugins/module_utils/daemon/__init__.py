@@ -6,4 +6,4 @@ from __future__ import annotations
 
 __all__ = ["__version__"]
 
-__version__ = "2.0.0"
+__version__ = "3.0.0"

@@ -2,6 +2,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# CHANGELOG.md sorts each section, capital letters first. So in breaking_changes, only the steps begin with one.
+release_summary: >-
+  Closes more ways by which a local user could become root, so upgrade soon. The role of each system works alone, and is faster. ``make rehearse`` tries
+  your own inventory in containers. Pacemaker gets SBD. The roles ran on stand-ins for EL 9 and Ubuntu 24.04. Before you upgrade from 2.0.0, read the
+  porting guide below.
+
 major_changes:
   - >-
     ``make rehearse`` builds a twin of your inventory in containers, runs your playbook and the drills on it, and writes one report. With ``FROM``,
@@ -121,6 +127,14 @@ bugfixes:
   - elasticsearch - an archive that could not be unpacked left its files on the full disk. The message now says where to make room.
 
 breaking_changes:
+  - Step 1 of the upgrade - with 2.0.0, finish each interrupted run, and see that ``SYSTEM_verify`` passes. Run ``redis_cluster_backup`` and
+    ``elasticsearch_backup``.
+  - Step 2 of the upgrade - install 3.0.0 on all controllers, and follow the entries below. Do not run 2.0.0 on an upgraded node. It would take security
+    fixes back, and calls ``record.json`` damaged. Do not remove that file.
+  - Step 3 of the upgrade - take one cluster at a time, back ends first, and keepalived last. Run its main playbook with ``--check --diff``, read the
+    plan, and run it without these options. Do that before you use a verb or a drill.
+  - Step 4 of the upgrade - expect these restarts, one node at a time. heartbeat hands over its groups, and restarts; the services of a group restart
+    with each move. keepalived and each Tomcat restart. Apache, Redis, Elasticsearch, corosync, Pacemaker and their resources go on.
   - >-
     all roles - a node that 1.0.0 or 0.1.0 has set up is refused by runs, verbs and the uninstall. Uninstall it with its own version first, or upgrade
     it with 2.0.0. The gate ``narrows-members`` is gone, so remove it from ``ha_accept``.
@@ -145,7 +159,7 @@ breaking_changes:
   - checkup - with ``checkup_fail_on``, an outage fails the run even if ``ha_accept`` names it. So does a service that cannot be checked, unless
     ``ha_accept`` names the rule. In ``report.json``, the ``state`` of a member can also be ``failing`` or ``unknown``.
   - >-
-    A play that has the role of a system without ``steadfast.ha.node`` now gets the ports, kernel settings, names, clock, watchdog and SELinux settings of
+    all roles - a play that has the role of a system without ``steadfast.ha.node`` now gets the ports, kernel settings, names, clock, watchdog and SELinux settings of
     that system, and those that your ``node_*`` variables ask for. Run it with ``--check --diff`` first. To keep the firewall yours, set
     ``node_manage_firewall`` to ``false``.
   - >-
@@ -159,12 +173,12 @@ breaking_changes:
   - >-
     node - with ``node_manage_ssh_trust``, a member's key is no longer accepted from an address that only the variables of a system name, such as a
     second link of corosync.
-  - The firewall closes for former members and ports at the end of the system's role, and no longer by a handler at the end of the play.
-  - The filters ``node_other_sources`` and ``node_ipv6_sources`` are gone. They served only the variables of the roles.
+  - all roles - the firewall closes for former members and ports at the end of the system's role, and no longer by a handler at the end of the play.
+  - filters - ``node_other_sources`` and ``node_ipv6_sources`` are gone. They served only the variables of the roles.
   - >-
-    The modules ``cluster_health`` and ``cluster_state`` are internal now. Use ``SYSTEM_info``, or ``tasks_from: verify``. Do not rely on their options and
+    modules - ``cluster_health`` and ``cluster_state`` are internal now. Use ``SYSTEM_info``, or ``tasks_from: verify``. Do not rely on their options and
     results ``absent``, ``baseline``, ``expected``, ``last``, ``msg``, ``notes``, ``parts``, ``problems``, ``state``, ``strict``, ``verdict`` and ``wait``.
-  - The internal module ``cluster_lock_check`` is now a part of ``cluster_lock``.
+  - modules - the internal ``cluster_lock_check`` is now a part of ``cluster_lock``.
   - >-
     elasticsearch - ``elasticsearch_node_roles`` is no longer set by default. A new cluster gets all default roles of its server, also ``ml``,
     ``remote_cluster_client`` and ``transform``. A running one keeps its roles, also if you remove the variable. For the former default, or if your
@@ -178,6 +192,7 @@ breaking_changes:
   - heartbeat, keepalived, pacemaker - a run is refused while another user can change a script that root runs. Give it another user, or copy it.
   - heartbeat - the Python package in ``heartbeat.pyz`` is now ``module_utils.daemon``. Correct your scripts if they import it.
   - keepalived - ``arp_check`` with multicast needs ``keepalived_addresses`` for a member that is down. In your own template, add the peers to its line.
+
 minor_changes:
   - pacemaker - ``pacemaker_cib_template`` names a template with CIB XML, for bundles, tickets and all else that the variables cannot say.
   - pacemaker - meta attributes, defaults and properties may have your own names. ``ha_accept`` accepts a near miss as ``misspelt-option``.
@@ -188,7 +203,7 @@ known_issues:
   - >-
     If a host has two clusters of one system, an uninstall can remove only both, because the node has one record for each system. It refuses while the other
     is in use. To keep one, remove the other by hand.
-  - all roles - a run costs the controller more time and memory than with 1.0.0, because it reads and checks more. See ``docs/run-times.md``.
+  - all roles - a run takes longer than one of a small role, because it reads and checks all nodes. See ``docs/run-times.md``.
   - all roles - a run that loses its lock finishes its present step before it stops. Half a step could leave a daemon stopped.
   - all roles - as root on a node without sudo, set ``ansible_user`` to root. Ansible leaves sudo out only if it knows the user. The error says so.
   - >-
