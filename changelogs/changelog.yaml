@@ -878,7 +878,6 @@ releases:
       name: site_verdict
       namespace: ''
     plugins:
-      filter: []
       lookup:
       - description: Find the group of a host in a playbook (internal).
         name: cluster_group

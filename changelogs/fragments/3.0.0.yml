@@ -159,7 +159,8 @@ breaking_changes:
   - checkup - with ``checkup_fail_on``, an outage fails the run even if ``ha_accept`` names it. So does a service that cannot be checked, unless
     ``ha_accept`` names the rule. In ``report.json``, the ``state`` of a member can also be ``failing`` or ``unknown``.
   - >-
-    all roles - a play that has the role of a system without ``steadfast.ha.node`` now gets the ports, kernel settings, names, clock, watchdog and SELinux settings of
+    all roles - a play that has the role of a system without ``steadfast.ha.node`` now gets the ports, kernel settings, names, clock, watchdog and
+    SELinux settings of
     that system, and those that your ``node_*`` variables ask for. Run it with ``--check --diff`` first. To keep the firewall yours, set
     ``node_manage_firewall`` to ``false``.
   - >-

@@ -21,7 +21,8 @@ from steadfast_playbooks import BY_SSH, ansible_playbook
 
 GUEST = "192.0.2.2"
 VIP = "192.0.2.10"
-SSH = f"ssh -q -o StrictHostKeyChecking=no -o ConnectTimeout=60 {GUEST}"
+#: A connection that waits would not notice a reset of the guest.
+SSH = f"ssh -q -o StrictHostKeyChecking=no -o ConnectTimeout=60 -o ServerAliveInterval=20 {GUEST}"
 #: Emulated, everything takes twenty times as long.
 PATIENCE = {
     "ansible_ssh_timeout": 120,

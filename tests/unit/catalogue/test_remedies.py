@@ -36,6 +36,8 @@ NOT_SET_THEN = {
     "keepalived_replace_config",
     "pacemaker_replace_config",
     "redis_cluster_allowed_repairs",
+    # It is given with -e, to the playbook that the advice names.
+    "maintain_reboot",
     # The advice is to undo a change.
     "redis_cluster_flavour",
     "tomcat_farm",
@@ -78,7 +80,7 @@ def test_a_remedy_names_only_its_own_variables_and_advises_a_value_only_by_a_val
     variables = ROLE_OF_VARIABLE.keys() - NOT_SET_THEN
     assert [text for text in texts if any(variables & set(re.findall(pattern, text)) for pattern in ADVICE)] == []
     system = SYSTEMS.get(part.removeprefix("systems/"))
-    roles = {"node", "cluster", *([system.name, *system.other_roles] if system else [])}
+    roles = {"node", "cluster", "maintain", *([system.name, *system.other_roles] if system else [])}
     words = {word for text in texts for word in re.findall(r"\w+", text)}
     assert [word for word in words if ROLE_OF_VARIABLE.get(word, "node") not in roles] == []
 

@@ -24,7 +24,7 @@ OPTIONS = {
     "restart set-parameter wait why",
     "crm_simulate": f"{_PACEMAKER} live-check show-scores simulate xml-file",
     "crm_standby": "delete lifetime node query update",
-    "crm_ticket": f"{_PACEMAKER} force grant ticket",
+    "crm_ticket": f"{_PACEMAKER} activate force grant ticket",
     "crm_verify": f"{_PACEMAKER} live-check xml-file",
     "stonith_admin": f"{_PACEMAKER} cleanup confirm fence history list-registered query reboot",
     "corosync-cfgtool": "R s",

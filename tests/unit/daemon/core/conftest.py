@@ -85,13 +85,17 @@ def start_pair(name: str = "n1", configuration: Configuration | None = None) -> 
     return node
 
 
-def build_holder_status(node: Node, letter: str = "h", claim: int = 1, version: int = 1, echo: str = "") -> Message:
-    """A peer's status: it holds both groups and hears us."""
+def build_holder_status(
+    node: Node, letter: str = "h", claim: int = 1, version: int = 1, echo: str = "", *, held_ms: int = 0
+) -> Message:
+    """A peer's status: it holds both groups and hears us. With ``held_ms``, it has noticed a conflict."""
     ids = node._dialect._views.ids.values()  # type: ignore[attr-defined]
     groups = ",".join(f"{gid}:{letter}{claim}" for gid in ids)
-    return build_status(
-        "active", ("sf", "1"), ("sv", f"1.{version:x}"), ("se", f"{node.name}:{echo or '0.1'}"), ("sg", groups)
-    )
+    fields = [("sf", "1"), ("sv", f"1.{version:x}"), ("se", f"{node.name}:{echo or '0.1'}"), ("sg", groups)]
+    if held_ms:
+        fields.append(("sd", node._dialect._views._configs.local.digest))
+        fields.append(("sn", ",".join(f"{gid}:{held_ms:x}" for gid in ids)))
+    return build_status("active", *fields)
 
 
 @pytest.fixture(name="kit")

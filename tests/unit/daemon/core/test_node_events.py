@@ -273,8 +273,7 @@ def test_a_conflict_is_reported_with_the_holder_that_stays(kit: Any) -> None:
     node.handle(kit.build_event("n2", kit.build_holder_status(node, claim=0, echo="0.1")), 2001 * MS)
     group = node.snapshot(2001 * MS)["groups"][0]  # type: ignore[index]
     assert (group["holder"], group["holders"]) == ("n1", ["n1", "n2"])
-    node.handle(
-        kit.build_event("n2", kit.build_holder_status(node, claim=9, echo="0.1")), 2002 * MS
-    )  # a greater claim: we let go
+    # It has held the group for longer, so we let go.
+    node.handle(kit.build_event("n2", kit.build_holder_status(node, claim=0, version=2, held_ms=60_000)), 2002 * MS)
     group = node.snapshot(2002 * MS)["groups"][0]  # type: ignore[index]
     assert (group["holder"], group["holders"]) == ("n2", ["n2"])
