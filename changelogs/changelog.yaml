@@ -1140,6 +1140,9 @@ releases:
       - heartbeat daemon - who can record and hold back heartbeats can delay a takeover
         by some seconds. That looks like a slow network. Give the heartbeats a network
         of their own.
+      - heartbeat, elasticsearch - if a run is interrupted just after it has repaired
+        a unit that was edited by hand, the daemon may go on with the edited settings.
+        Run ``SYSTEM_restart``.
       - keepalived - a failed notify script of the master counts as an outage, also
         if it only logs. The role cannot know what it is for. Let such a script end
         with 0.
@@ -1169,6 +1172,9 @@ releases:
         as long as the former unit has a file. It may be a second cluster that is
         stopped. Remove that file. If a package owns it, remove the openings from
         ``/etc/steadfast/openings.json``. Then run the playbook.
+      - pacemaker - in one early test, an uninstall with SBD running reset the node.
+        No cause was found, and four later tests did not show it. If a reset would
+        harm other services of a node, switch SBD off first.
       - pacemaker - verify does not miss a resource of ``pacemaker_cib_template``
         that an operator has deleted, because it cannot render the templates of your
         play. A run with ``--check`` shows it.

@@ -202,6 +202,12 @@ minor_changes:
 
 known_issues:
   - >-
+    heartbeat, elasticsearch - if a run is interrupted just after it has repaired a unit that was edited by hand, the daemon may go on with the edited
+    settings. Run ``SYSTEM_restart``.
+  - >-
+    pacemaker - in one early test, an uninstall with SBD running reset the node. No cause was found, and four later tests did not show it. If a reset would
+    harm other services of a node, switch SBD off first.
+  - >-
     If a host has two clusters of one system, an uninstall can remove only both, because the node has one record for each system. It refuses while the other
     is in use. To keep one, remove the other by hand.
   - all roles - a run takes longer than one of a small role, because it reads and checks all nodes. See ``docs/run-times.md``.
