@@ -39,7 +39,7 @@
       changed_when: false
 
     - name: Grant the ticket as the warning says, and wait for its resource
-      ansible.builtin.shell: crm_ticket --ticket north --grant --force && crm_resource --wait && crm_resource --resource export --locate
+      ansible.builtin.shell: crm_ticket --ticket north --grant --activate --force && crm_resource --wait && crm_resource --resource export --locate
       register: template_ticket
       changed_when: true
       failed_when: "'is running on' not in template_ticket.stdout"

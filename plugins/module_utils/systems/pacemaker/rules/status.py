@@ -192,16 +192,19 @@ def _find_stopped_resources(state: State) -> Iterator[Finding]:
 def _check_tickets(facts: PacemakerFacts) -> Iterator[Finding]:
     """A run does not read the slow facts, and only warns: a new ticket is granted after it."""
     for state in list_running_states(facts).values():
+        waiting: dict[str, list[str]] = {}
         for name, resource in state["resources"].items():
             ticket = state["cib"]["missing_tickets"].get(name)
             if ticket and not resource["active"] and resource["target_role"] != "Stopped":
-                yield Finding(
-                    "",
-                    f"{name} waits for the ticket {ticket}, and serves no clients",
-                    subject=ticket,
-                    is_intended="slow" not in facts.parts,
-                    command=f"crm_ticket --ticket {shlex.quote(ticket)} --grant --force",
-                )
+                waiting.setdefault(ticket, []).append(name)
+        for ticket, names in waiting.items():
+            yield Finding(
+                "",
+                f"the ticket {ticket} is not granted, or is in standby. That stops {', '.join(names)}",
+                subject=ticket,
+                is_intended="slow" not in facts.parts,
+                command=f"crm_ticket --ticket {shlex.quote(ticket)} --grant --activate --force",
+            )
 
 
 def _find_paused_monitors(state: State) -> Iterator[Finding]:
@@ -355,8 +358,8 @@ RULES: Sequence[PacemakerRule] = (
         check=_check_tickets,
         title="A resource waits for its ticket",
         consequence="This site serves no clients with it",
-        remedy="Grant it by booth. Without booth, first make sure that no other site has it. End a standby with "
-        "crm_ticket --activate. If this is the passive site, write ticket-missing into its ha_accept",
+        remedy="Grant it by booth. Without booth, first make sure that no other site has it. If this is the "
+        "passive site, write ticket-missing into its ha_accept",
         source=MANUAL,
     ),
     Rule(
