@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from ...programs.packing import pack_program
 from ...programs.sources import collect_sources
-from . import agent  # noqa: F401 - Ansible copies only imported files to a node
+from . import agent  # noqa: F401 - Ansible copies only imported files to a node  # pylint: disable=unused-import
 
 
 def build_payload() -> bytes:

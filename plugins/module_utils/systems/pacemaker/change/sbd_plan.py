@@ -157,7 +157,8 @@ def _has_timeouts(header: Header, timeout: int) -> bool:
 
 def check_disk(views: Mapping[str, Disk], node_names: Collection[str], timeout: int) -> Iterator[Finding]:
     """Yield why a disk must not be used. ``views``: host -> what it sees. ``node_names`` are in lower case."""
-    first = next(iter(views.values()))
+    first_host, *_others = views
+    first = views[first_host]
     header = first["header"]
     path = first["path"]
     places = ", ".join(f"{disk['path']} on {host}" for host, disk in views.items())
@@ -179,7 +180,7 @@ def check_disk(views: Mapping[str, Disk], node_names: Collection[str], timeout: 
     elif header is None:
         if len(views) > 1 and (len(serials) > 1 or "" in serials):
             create = f"sbd -d {path} -1 {timeout} -4 {compute_message_timeout(timeout)} create"
-            remedy = f"Correct the paths. If you are sure, run '{create}' on {next(iter(views))}, and this again"
+            remedy = f"Correct the paths. If you are sure, run '{create}' on {first_host}, and this again"
             yield refuse(f"no common serial number shows that these are the same disk: {places}", remedy)
     elif not is_ours and (others := sorted(slots.difference(node_names))):
         yield refuse(f"{path} is the SBD disk of another cluster, with {', '.join(others)}", "Name a blank disk")

@@ -44,7 +44,8 @@ KEY_KINDS = {
 
 def check_key_variables(params: VariableParams) -> Iterator[str]:
     """Yield an error for each declared key that is invalid."""
-    for variable, _others in KEY_KINDS.values():
+    for kind in KEY_KINDS.values():
+        variable = kind.variable
         if params[variable] and not 16 <= len(_decode(params[variable])) <= 4096:
             yield f"pacemaker_{variable}: must be 16 to 4096 bytes in base64, as from 'openssl rand -base64 512'"
 

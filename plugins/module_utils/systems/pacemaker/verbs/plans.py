@@ -92,7 +92,7 @@ def plan_rotate(cluster: PacemakerCluster) -> Plan:
     )
     plan = plan_change(cluster)
     params = cluster.shared_params
-    hosts = cast("Details", plan.details)["hosts"]
+    hosts = cast(Details, plan.details)["hosts"]
     changed = {
         "key": any(
             entry["current_authkey"] != cluster.values[host]["authkey"] for host, entry in cluster.params.items()

@@ -14,7 +14,6 @@ from __future__ import annotations
 import contextlib
 import os
 import signal
-import sys
 
 from .....programs.user_commands import run_user_command
 from .....trust import approval
@@ -45,9 +44,13 @@ _KINDS = {
 }
 
 
+def _end(*_details: object) -> None:
+    raise SystemExit(1)
+
+
 def main(arguments: list[str]) -> int:
     """Return the exit code."""
-    signal.signal(signal.SIGTERM, lambda *_details: sys.exit(1))
+    signal.signal(signal.SIGTERM, _end)
     end = arguments.index("--")
     options = dict(word.split("=", 1) for word in arguments[1:end])
     return _KINDS[arguments[0]](options, arguments[end + 1 :])
