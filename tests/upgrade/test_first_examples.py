@@ -54,10 +54,10 @@ NEIGHBOURS = {
 
 @dataclass(frozen=True)
 class FormerExample(Example):
-    release: Path = ROOT
+    clone: Path = ROOT
 
     def read_inventory(self) -> str:
-        return read_example(self.name, self.release)
+        return read_example(self.name, self.clone)
 
     def install(self, collection: Path) -> None:
         shutil.rmtree(self.collection)
@@ -91,7 +91,7 @@ class Upgrade:
 
 def read_budget_ms(example: FormerExample) -> int:
     """Return the budget with which 2.0.0 has tested a planned stop on the serving node of this example."""
-    matrix = json.loads((example.release / "tests" / "matrix" / f"{example.system}.json").read_text(encoding="utf-8"))
+    matrix = json.loads((example.clone / "tests" / "matrix" / f"{example.system}.json").read_text(encoding="utf-8"))
     return int(matrix["daemon-stop/serving"]["steps"][0]["budget_ms"])
 
 
@@ -142,7 +142,7 @@ def read_starts(example: FormerExample) -> dict[tuple[str, str], str]:
 
 def build_former(example: FormerExample) -> None:
     example.boot()
-    example.install(example.release)
+    example.install(example.clone)
     run_verb(example, "")
     for node, path, _of_role in NEIGHBOURS[example.system]:
         example.execute(node, "sh", "-c", f"echo mine >{path}")
@@ -174,7 +174,7 @@ def watch_upgrade(example: FormerExample) -> list[dict[str, Any]]:
 
 @pytest.fixture(scope="module", params=[name for name in EXAMPLES if name != "readme"])
 def upgrade(request: pytest.FixtureRequest, former_release: Path) -> Iterator[Upgrade]:
-    example = FormerExample(request.param, "upgrade", release=former_release)
+    example = FormerExample(request.param, "upgrade", clone=former_release)
     try:
         build_former(example)
         data = use_data(example, "write")
