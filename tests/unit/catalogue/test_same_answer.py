@@ -176,6 +176,15 @@ def test_all_that_have_the_facts_name_the_rule(name: str, rule_name: str, tmp_pa
         assert verdict.errors or any(finding.is_intended for finding in verdict.warnings)
 
 
+def test_a_missing_ticket_fails_verify_and_not_the_run_that_adds_it(tmp_path: Path) -> None:
+    system = SYSTEMS["pacemaker"]
+    scene = build_scene("pacemaker", "ticket-missing", tmp_path)
+    assert {finding.name for finding in run_verify(system, scene).errors} == {"ticket-missing:paris"}
+    after_run = verify_cluster(system, read_parts(scene.cluster, "plan"), scene.clients, is_strict=False)
+    assert after_run.errors == []
+    assert "ticket-missing:paris" in {finding.name for finding in after_run.warnings}
+
+
 def test_each_rule_that_speaks_of_an_outage_says_whether_it_is_now() -> None:
     undecided = [
         (name, rule.name)
