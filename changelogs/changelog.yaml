@@ -1036,6 +1036,8 @@ releases:
         ``elasticsearch_config_dir`` without ``elasticsearch_install=archive``.
       - heartbeat - a masked service is named as masked, with the command that unmasks
         it.
+      - heartbeat - if a run was interrupted just after it had repaired a unit that
+        was edited by hand, the next run left the daemon with the edited settings.
       - heartbeat - plan and ``hbctl check --live`` warn if a device with IPMI lacks
         ``ipmitool``.
       - heartbeat - the budget of a drill had no time for fencing, so a sound cluster
@@ -1140,9 +1142,6 @@ releases:
       - heartbeat daemon - who can record and hold back heartbeats can delay a takeover
         by some seconds. That looks like a slow network. Give the heartbeats a network
         of their own.
-      - heartbeat, elasticsearch - if a run is interrupted just after it has repaired
-        a unit that was edited by hand, the daemon may go on with the edited settings.
-        Run ``SYSTEM_restart``.
       - keepalived - a failed notify script of the master counts as an outage, also
         if it only logs. The role cannot know what it is for. Let such a script end
         with 0.

@@ -50,6 +50,7 @@ security_fixes:
   - node - after a change of ``SYSTEM_service_name``, the former firewall openings stayed. The next run removes them when the former unit is gone.
 
 bugfixes:
+  - heartbeat - if a run was interrupted just after it had repaired a unit that was edited by hand, the next run left the daemon with the edited settings.
   - >-
     On Ubuntu 24.04, needrestart restarted the daemons and their services after each update of a library. The roles now exempt them, and ``maintain``
     restarts them on the drained node. See ``docs/systems/updates.md``.
@@ -201,9 +202,6 @@ minor_changes:
   - docs - each system has one short page for the first day, with a picture. Topics that few need have pages of their own.
 
 known_issues:
-  - >-
-    heartbeat, elasticsearch - if a run is interrupted just after it has repaired a unit that was edited by hand, the daemon may go on with the edited
-    settings. Run ``SYSTEM_restart``.
   - >-
     pacemaker - in one early test, an uninstall with SBD running reset the node. No cause was found, and four later tests did not show it. If a reset would
     harm other services of a node, switch SBD off first.

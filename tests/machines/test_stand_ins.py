@@ -151,11 +151,13 @@ def test_the_remedy_of_the_checkup_works_with_sudo(example: Example) -> None:
 
 @only_for(UBUNTU)
 def test_an_update_of_a_library_moves_nothing(example: Example) -> None:
-    before = read_starts(example)
+    # keepalived only asks its nginx, and does not run it.
+    units = UNITS.replace(" nginx", "") if example.system == "keepalived" else UNITS
+    before = read_starts(example, units)
     others = read_starts(example, "ssh")
     for node in example.nodes:
         run(example, node, UPDATE_LIBRARY)
-    assert read_starts(example) == before
+    assert read_starts(example, units) == before
     assert read_starts(example, "ssh") != others, "needrestart has not run"
 
 

@@ -34,7 +34,6 @@ _KEEPALIVED_CHECKS: Mapping[str, object] = {
                 {"ip": "{{ lab_networks.service.vips[0] }}", "prefix": 24},
                 {"ip": "{{ lab_networks.service.vips6[0] }}", "prefix": 64},
             ],
-            "track_scripts": ["chk_nginx"],
             "health_checks": [{"url": "http://127.0.0.1/"}],
             "firewall_check": True,
             "arp_check": True,

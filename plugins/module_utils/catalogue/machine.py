@@ -16,7 +16,7 @@ from typing import Any, TypedDict
 from ..host import systemd
 from ..host.certificates import Expiry, read_expiry
 from ..host.cloud_init import rewrites_hosts_file
-from ..host.files import read_text
+from ..host.files import is_written_since, read_text
 from ..host.firewall_text import judge_port
 from ..host.inspection import Node
 from ..host.machine import list_update_timers, read_machine_id
@@ -219,9 +219,7 @@ def _list_changed_files(run: Run, member: MemberQuery) -> list[str]:
         units = systemd.read_units(run, member["units"], "StateChangeTimestamp").values()
         reloads = [systemd.parse_timestamp(unit, "StateChangeTimestamp") for unit in units]
         read_at = max(started_at, member["reloaded_at"], *(at for at in reloads if at < time.time())) + _READING_S
-        changed = [
-            path for path in member["paths"] if os.path.exists(path) and read_at < os.path.getmtime(path) <= time.time()
-        ]
+        changed = [path for path in member["paths"] if is_written_since(path, read_at)]
     changed += _list_replaced_code(member["pid"])
     # Our exceptions for needrestart are also for these.
     services = [f"{name}.service" for name in member["services"] if re.fullmatch(r"[\w@.-]+", name)]

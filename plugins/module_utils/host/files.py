@@ -11,6 +11,7 @@ import hashlib
 import os
 import re
 import stat
+import time
 from collections.abc import Iterable, Iterator, Sequence
 from typing import BinaryIO, Literal, TypedDict
 
@@ -67,6 +68,11 @@ def read_text(path: str) -> str:
         return read_bytes(path).decode(errors="replace").replace("\r\n", "\n").replace("\r", "\n")
     except (FileNotFoundError, NotADirectoryError, IsADirectoryError):
         return ""
+
+
+def is_written_since(path: str, moment: float) -> bool:
+    """Return whether a file is newer than a time in seconds since 1970. One from the future had a wrong clock."""
+    return os.path.exists(path) and moment < os.path.getmtime(path) <= time.time()
 
 
 def hash_file(path: str) -> str:

@@ -30,6 +30,8 @@ def test_a_missing_agent_is_refused_unless_needs_agents_is_false(tmp_path: Path)
     request = {"resources": [{"name": "one", "agent": "ocf:heartbeat:NotInstalled"}]}
     failure = run_check_mode(tmp_path, request)
     assert "this node does not have the agent ocf:heartbeat:NotInstalled" in failure["msg"]
+    failure = run_check_mode(tmp_path, {"resources": [{"name": "one", "agent": "systemd:not-installed"}]})
+    assert "this node does not have the unit not-installed" in failure["msg"]
     result = run_check_mode(tmp_path, request, needs_agents=False)
     assert result["checked_agents"] == []
     # the rest is still checked

@@ -14,6 +14,7 @@ import yaml
 from checkup_world import build_facts, list_firing
 from first_examples import SYSTEMS, make_facts, make_run
 from module_utils.catalogue.facts import Member
+from module_utils.catalogue.rule import apply_rules
 from module_utils.catalogue.rules import other_owners
 from module_utils.host import cloud_init, restarts
 from module_utils.node import layout, uninstall
@@ -140,3 +141,11 @@ def test_a_cluster_is_not_warned_of_the_units_of_another_one(pid: int, rules: li
     machine["needrestart_units"] = ["redis.service"]
     machine["updated_packages"] = {"redis.service": "redis"}
     assert list_firing(other_owners.RULES, facts) == rules
+
+
+def test_the_remedy_names_the_packages_to_leave_out() -> None:
+    facts = build_facts("keepalived", [Member(host="n1", pid=1)])
+    facts.machines["n1"]["updated_packages"] = {"keepalived.service": "keepalived", "nginx.service": "nginx"}
+    [finding] = apply_rules(other_owners.RULES, facts).findings
+    assert '{ "keepalived"; "nginx"; };' in finding.remedy
+    assert "'excludepkgs = keepalived nginx'" in finding.remedy

@@ -41,8 +41,18 @@ def _check_packages(facts: AnyFacts) -> Iterator[Finding]:
     for host in facts.hosts:
         packages = facts.machines[host]["updated_packages"]
         if units := _select_own(facts, host, packages):
-            names = ", ".join(sorted({packages[unit] for unit in units}))
-            yield Finding(host, f"an automatic update of {names} restarts {', '.join(units)}")
+            names = sorted({packages[unit] for unit in units})
+            text = f"an automatic update of {', '.join(names)} restarts {', '.join(units)}"
+            yield Finding(host, text, remedy=_advise_exclusion(names))
+
+
+def _advise_exclusion(packages: Sequence[str]) -> str:
+    blacklist = " ".join(f'"{package}";' for package in packages)
+    return (
+        f"Leave these packages out: with 'Unattended-Upgrade::Package-Blacklist {{ {blacklist} }};' in a file of "
+        f"/etc/apt/apt.conf.d, or with 'excludepkgs = {' '.join(packages)}' under [base] in /etc/dnf/automatic.conf. "
+        "Update them with the playbook steadfast.ha.maintain"
+    )
 
 
 HOSTS_FILE_REWRITTEN: Rule[Any, Any] = Rule(
@@ -67,7 +77,7 @@ RULES: Sequence[Rule[Any, Any]] = (
         check=_check_needrestart,
         title="needrestart restarts a member without asking its cluster",
         consequence="Services move, and an update on all nodes stops them all",
-        remedy="Run the role, which exempts the units of its variables. For another unit, write "
+        remedy="Run the role, which exempts the units of its variables. For another unit NAME, write "
         "'$nrconf{override_rc}{qr(^NAME)} = 0;' into /etc/needrestart/conf.d/cluster.conf",
         source="Ubuntu 24.04: release notes",
     ),
@@ -79,9 +89,7 @@ RULES: Sequence[Rule[Any, Any]] = (
         check=_check_packages,
         title="Automatic updates restart a member without asking its cluster",
         consequence="Services move at a time that you have not chosen",
-        remedy="Leave these packages out: with 'Unattended-Upgrade::Package-Blacklist { \"NAME\"; };' in a file of "
-        "/etc/apt/apt.conf.d, or with 'excludepkgs = NAME' under [base] in /etc/dnf/automatic.conf. "
-        "Update them with the playbook steadfast.ha.maintain",
+        remedy=_advise_exclusion(["NAME"]),
         source="dh_installsystemd(1), and the spec file of keepalived in EL 9",
     ),
 )

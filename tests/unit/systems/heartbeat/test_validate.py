@@ -17,6 +17,7 @@ from module_utils.systems.heartbeat.types import MARK
 
 HA_CF = "node n1 n2\nbcast lo\nkeepalive 1\ndeadtime 5\n"
 AUTHKEYS = "auth 1\n1 sha256 secretx\n"
+LONG_AGO = "Wed 2020-01-01 00:00:00.000000 UTC"
 
 
 class Node:
@@ -142,10 +143,15 @@ def test_a_node_that_runs_what_is_written_needs_nothing(node: Node, monkeypatch:
         [],
         [],
     )
+    # a run has repaired an edit by hand of the unit, and has ended before its restart
+    node.units["unit.service"]["ExecMainStartTimestamp"] = LONG_AGO
+    assert node.validate()["action"] == "restart"
+    os.utime(unit["path"][0], (0, 0))
     # a file that others may read is written again
     (node.directory / "authkeys").chmod(0o644)
     assert node.validate()["action"] == "reload"
     node.write()
+    os.utime(unit["path"][0], (0, 0))
     node.config.update(hooks={"new": True, "old": False}, enabled=False)
     assert node.validate()["reasons"] == ["it does not call the hook new", "it has to stay down at boot"]
     # one more node, and then no more
@@ -201,6 +207,8 @@ def test_metrics_come_and_go(node: Node, monkeypatch: pytest.MonkeyPatch) -> Non
     assert node.validate()["metrics_reasons"] == ["it was started from an earlier version of its files"]
     monkeypatch.setattr(systemd, "read_revision", lambda _process: parse_revision(node.metrics["content"]))
     assert (node.validate()["metrics_reasons"], node.validate()["stale_metrics"]) == ([], [])
+    node.units["metrics.service"]["ExecMainStartTimestamp"] = LONG_AGO
+    assert node.validate()["metrics_reasons"] == ["it was started from an earlier version of its files"]
     node.config["metrics_unit"] = absent_unit
     assert (node.validate()["metrics_reasons"], node.validate()["stale_metrics"]) == (
         ["no metrics are wanted"],

@@ -22,7 +22,7 @@ from module_utils.systems.pacemaker.read import local
 from module_utils.systems.pacemaker.read.cluster import describe_cluster
 from module_utils.systems.pacemaker.rules.gate import check_node
 from module_utils.systems.pacemaker.rules.node import KINDS
-from module_utils.systems.pacemaker.rules.status import find_fail_counts
+from module_utils.systems.pacemaker.rules.status import advise_start, find_fail_counts
 from module_utils.systems.pacemaker.system import PACEMAKER
 from module_utils.systems.pacemaker.verbs.drill import describe_drill
 from pacemaker_simulator import Simulator, judge
@@ -234,6 +234,12 @@ def test_a_banned_node_is_not_ready_to_take_over(check_host: Any) -> None:
     ban = {"id": "ban", "resource": "web", "node": "db2", "promoted_only": False}
     state = check_host("db1", {"status": {"parent": "web"}, "state": {"bans": [ban]}})
     assert describe_cluster({"db1": state}).endswith("web-server. Constraints keep these resources off db2.")
+
+
+def test_no_node_is_ready_to_take_over_if_nothing_runs(check_host: Any) -> None:
+    state = check_host("db1", {"status": {"nodes": [], "active": False, "target_role": "Stopped"}})
+    assert describe_cluster({"db1": state}) == "No resource runs. Online: db1, db2."
+    assert "'crm_resource --resource web-server --meta" in advise_start(state, "web-server")
 
 
 @pytest.mark.parametrize("has_watchdog", [False, True])

@@ -122,7 +122,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
     daemon = Daemon(
         is_running=status is not None or systemd.is_running(unit),
         differing=_find_differing(config),
-        revision=systemd.read_revision(systemd.get_main_pid(unit)),
+        revision=support.read_started_revision(unit, config["unit_path"]),
         configuration_hash=status["configuration_hash"] if status else None,
         reload_reasons=_find_reload_reasons(config, unit, status),
     )

@@ -11,7 +11,6 @@ from __future__ import annotations
 import os
 import re
 import shutil
-import time
 from collections.abc import Iterator, Sequence
 from typing import Optional
 
@@ -19,7 +18,7 @@ from ....catalogue.finding import Finding, FindingData
 from ....catalogue.new_checks import NewCheck, try_new_check
 from ....catalogue.output import format_problem
 from ....host import network, packages, systemd
-from ....host.files import diff_entries, diff_texts, find_differing, read_text
+from ....host.files import diff_entries, diff_texts, find_differing, is_written_since, read_text
 from ....host.inspection import Node
 from ....host.process import Run
 from ....pipeline.rendered_files import RenderedFile, format_location, mask_secrets
@@ -219,7 +218,7 @@ def list_restart_reasons(run: Run, config: Config, pid: int, config_file: str, l
         reasons.append("the settings of its unit have changed")
     elif systemd.is_edited(read_text(drop_in), config["drop_in"]["content"]):
         reasons.append("the settings of its unit were edited by hand")
-    elif read_text(drop_in) == config["drop_in"]["content"] and _is_newer(drop_in, loaded_at):
+    elif read_text(drop_in) == config["drop_in"]["content"] and is_written_since(drop_in, loaded_at):
         # An interrupted run may have repaired an edit by hand, which leaves the revision as it was.
         reasons.append(f"it has not loaded {drop_in}")
     if config["version"] and config["version"] not in (versions := packages.read_versions(run, config["package"])):
@@ -235,17 +234,12 @@ def _read_running_config(
         return None
     loaded_at = systemd.parse_timestamp(unit, "StateChangeTimestamp")
     paths = (options.config_file, *old_document.included_paths)
-    reload_reasons = [f"it has not loaded {path}" for path in paths if _is_newer(path, loaded_at)]
+    reload_reasons = [f"it has not loaded {path}" for path in paths if is_written_since(path, loaded_at)]
     if read_text(options.config_file) != config["conf"]["content"]:
         reload_reasons = ["keepalived.conf has other comments or another layout"]
     reload_reasons += [f"{path} differs" for path in find_differing([config["drop_in"]])]
     restart_reasons = list_restart_reasons(run, config, systemd.get_main_pid(unit), options.config_file, loaded_at)
     return RunningConfig(old_document, restart_reasons, reload_reasons)
-
-
-def _is_newer(path: str, loaded_at: float) -> bool:
-    """A file from the future was written while the clock was wrong."""
-    return os.path.exists(path) and loaded_at < os.stat(path).st_mtime <= time.time()
 
 
 def _describe_test_errors(config: Config, lines: Sequence[str]) -> tuple[list[Finding], list[Unmet]]:

@@ -103,7 +103,8 @@ class Cli:
         installed = {word.lower(): word for word in self.try_output("crm_resource", f"--list-agents={family}").split()}
         nearest = find_nearest(agent_type.lower(), installed)
         hint = f"; did you mean {installed[nearest]!r}?" if nearest else ". Install its package, or correct the name"
-        raise MissingAgentError(f"this node does not have the agent {name}{hint}")
+        missing = f"unit {agent_type}" if family == "systemd" else f"agent {name}"
+        raise MissingAgentError(f"this node does not have the {missing}{hint}")
 
     def verify_cib(self, cib: Element) -> list[str]:
         """Return the errors that crm_verify finds in the configuration of a CIB. Warnings do not count."""

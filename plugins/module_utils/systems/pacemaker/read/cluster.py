@@ -62,6 +62,8 @@ def describe_cluster(states: Mapping[str, State]) -> str:
     drained = [name for name, node in online.items() if node["standby"] or node["maintenance"]]
     resources_by_node = {name: list_resources_on(state, name) for name in online}
     running = list(dict.fromkeys(resource for resources in resources_by_node.values() for resource in resources))
+    if not running:
+        return f"No resource runs. Online: {', '.join(online) or 'no node'}."
     banned = [name for name in online if not resources_by_node[name] and _is_banned_from_all(state, name, running)]
     holders = describe_holders({name: label_resources(state, name) for name in online if name not in banned}, drained)
     bans = [f"Constraints keep these resources off {', '.join(banned)}."] if banned else []
@@ -71,4 +73,4 @@ def describe_cluster(states: Mapping[str, State]) -> str:
 def _is_banned_from_all(state: State, node: str, resources: Collection[str]) -> bool:
     """Return whether constraints keep all of these resources off a node."""
     bans = {ban["resource"] for ban in state["bans"] if ban["node"] == node and not ban["promoted_only"]}
-    return bool(resources) and all(bans & {name, state["resources"][name]["parent"]} for name in resources)
+    return all(bans & {name, state["resources"][name]["parent"]} for name in resources)

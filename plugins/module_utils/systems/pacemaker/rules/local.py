@@ -17,6 +17,7 @@ from ..types import LocalResource, PacemakerFacts, PacemakerRule, State
 from .databases import find_unpromotable
 from .files import MANUAL
 from .node import OnEachNode, index_node_hosts, list_running_states
+from .status import advise_start
 
 
 def _list_known(state: State) -> list[tuple[str, LocalResource, ResourceStatus]]:
@@ -131,11 +132,7 @@ def _find_undeclared_state(state: State) -> Iterator[Finding]:
         if address and local and local["address"] != address:
             yield Finding("", f"{name} has {local['address']}, but {address} is declared", subject=name)
         if not resource["active"] and resource["target_role"] == "Stopped" and name not in state["fencing"]["devices"]:
-            owners = " or ".join(local["containers"] if local else [name])
-            remedy = (
-                f"Run 'crm_resource --resource NAME --meta --delete-parameter target-role' for {owners}, "
-                "or declare 'target-role: Stopped' in its meta"
-            )
+            remedy = f"{advise_start(state, name)}. Or declare 'target-role: Stopped' in its meta"
             yield Finding("", f"{name} serves no clients: an operator has stopped it", subject=name, remedy=remedy)
 
 

@@ -186,7 +186,15 @@ def _find_missing_probes(state: State) -> Iterator[Finding]:
 def _find_stopped_resources(state: State) -> Iterator[Finding]:
     for name, resource in state["resources"].items():
         if resource["target_role"] == "Stopped" and not resource["active"] and name not in state["fencing"]["devices"]:
-            yield Finding("", f"{name} is stopped (target-role), and serves no clients", subject=name, is_intended=True)
+            text = f"{name} is stopped (target-role), and serves no clients"
+            yield Finding("", text, subject=name, is_intended=True, remedy=advise_start(state, name))
+
+
+def advise_start(state: State, name: str) -> str:
+    """Return the remedy for a resource that an operator has stopped. Its group or its clone may have the role."""
+    owners = state["local"][name]["containers"] if name in state["local"] else [name]
+    commands = [f"'crm_resource --resource {owner} --meta --delete-parameter target-role'" for owner in owners]
+    return f"To start it, run {' or '.join(commands)}"
 
 
 def _check_tickets(facts: PacemakerFacts) -> Iterator[Finding]:
