@@ -26,7 +26,8 @@ FINDINGS = {
 
 
 def test_the_findings_of_an_example(built: UserExample) -> None:
-    assert set(run_checkup(built)) - OF_KERNEL == FINDINGS[built.name]
+    evidence = run_checkup(built)
+    assert set(evidence) - OF_KERNEL == FINDINGS[built.name], json.dumps(evidence, indent=1)
     report = json.loads((built.directory / "checkup" / "report.json").read_text(encoding="utf-8"))
     assert [finding["rule"] for finding in report["findings"] if finding["level"] == "high"] == []
     assert [cluster["verdict"]["state"] for cluster in report["clusters"]] == ["sound"] * len(built.systems)

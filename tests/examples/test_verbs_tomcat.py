@@ -55,7 +55,8 @@ def watch(example: UserExample, title: str, outage_ms: int = 2500) -> AbstractCo
 def test_a_drain_outlasts_restarts_and_the_main_playbook(example: UserExample) -> None:
     # A peer without power can hold up one page of the others for 5 s.
     with watch(example, "Drain, undrain", 7700):
-        run_verb(example, "drain", ha_node="app1")
+        # The users of the drill before this test may have written to app1 while it was cut off.
+        run_verb(example, "drain", ha_node="app1", ha_confirm="yes")
         for node in ("app1", "lb2"):
             example.lab.power_off(node)
             example.lab.power_on(node)
