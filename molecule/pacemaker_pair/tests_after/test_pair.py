@@ -7,7 +7,7 @@ from __future__ import annotations
 from steadfast_runs import Drills, Runs
 
 #: the plays of the playbook
-PLAYS = ("Set up qnetd", "Pacemaker cluster", "Open the firewall of qnetd for the members")
+PLAYS = ("Set up qnetd", "Pacemaker cluster", "Let the members reach qnetd")
 
 
 def test_a_run_after_a_failover_changes_nothing(runs: Runs) -> None:

@@ -222,8 +222,9 @@ def _test_apache(node: Node, apache: FoundApache, daemon: Daemon) -> None:
         daemon["not_checked"].append(reason)
         return
     program = read_program(apache.pid)
-    script = '[ ! -e "${1%/*}/envvars" ] || . "${1%/*}/envvars"; "$0" -v; exec "$0" -t -f "$1" -d "$2"'
-    code, output, error_output = node.run(["sh", "-c", script, program, apache.main_file, apache.root])
+    variables_file = os.path.join(os.path.dirname(apache.main_file), "envvars")
+    script = '[ ! -e "$3" ] || . "$3"; "$0" -v; exec "$0" -t -f "$1" -d "$2"'
+    code, output, error_output = node.run(["sh", "-c", script, program, apache.main_file, apache.root, variables_file])
     daemon["version"] = "".join(re.findall(r"Apache/(\S+)", output))
     if code:
         # The rest of the message may quote a secret.
