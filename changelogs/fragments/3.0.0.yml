@@ -114,6 +114,7 @@ bugfixes:
     leaves none.
   - heartbeat, keepalived - a run ended green although a health check could not pass, as with a wrong port. It now fails if the service answers at the VIP.
   - keepalived - a run that a new check had stopped at a backup gave that check to the master when it was repeated, so that the VIP ended. It is now refused.
+  - keepalived - a new check could end the VIP while no standby ran that would have tried it first. That now needs the consent ``new-check-fails``.
   - keepalived - a backup counted as ready for some seconds although its health check had never passed.
   - keepalived - the daemon is restarted if an interrupted run has repaired a unit that was edited by hand.
   - keepalived - the message about a failed notify script says what to do if it only logs.
@@ -225,7 +226,7 @@ known_issues:
     drill - a stopped service has the budget of a frozen one, because the timers promise no more. For a stricter one, set ``drill_budgets``. A cloud address
     needs a VIP beside it, which the probes ask.
   - >-
-    elasticsearch - the role does not check for room before it copies its archive, because the size is known only afterwards. After "No space left on device",
+    elasticsearch - the role does not check for room before it fetches and unpacks its archive, because that size is known only afterwards. If the disk is full,
     make room and run again.
   - >-
     heartbeat daemon - it does not start while a service of ``haresources`` is masked, because it cannot ask whether that service still runs. Unmask that

@@ -17,7 +17,7 @@ from .rules.root_commands import check_root_command
 
 NEW_CHECK_FAILS = Gate(
     "new-check-fails",
-    "A new health check fails that can end a service",
+    "A new health check that can end a service fails, or cannot be tried",
     "The service is killed, or the VIP may be on no node",
 )
 

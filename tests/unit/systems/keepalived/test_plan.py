@@ -157,8 +157,8 @@ def test_the_address_of_another_machine_is_noticed() -> None:
 
 @pytest.mark.parametrize(
     ("size", "state", "is_refused"),
-    [(2, {}, True), (3, {}, False), (2, {"is_in_maintenance": True}, False), (2, {"not_primary": ["web"]}, False)],
-    ids=["no standby", "another standby", "drained", "a replica"],
+    [(2, {}, True), (3, {}, False), (2, {"not_primary": ["web"]}, False)],
+    ids=["no standby", "another standby", "a replica"],
 )
 def test_a_check_that_has_stopped_a_run_does_not_reach_the_master_in_the_next(
     size: int, state: dict[str, Any], is_refused: bool
@@ -174,6 +174,16 @@ def test_a_check_that_has_stopped_a_run_does_not_reach_the_master_in_the_next(
         # A corrected check is tried on n2 first.
         group.variables["scripts"] = [{"name": "a", "command": "/bin/true"}]
     assert group.list_steps()[-1] == ("n1", "reload")
+
+
+@pytest.mark.parametrize("state", [{"is_in_maintenance": True}, {"pid": 0}], ids=["drained", "down"])
+def test_a_new_check_needs_a_consent_if_no_standby_can_try_it(state: dict[str, Any]) -> None:
+    group = Group(2).start()
+    group.states["n2"].update(problems=["it cannot serve"], **state)
+    group.set_variables(instances=[{**WEB, "garp": {"master_refresh": 5}}])
+    assert ("n1", "reload") in group.list_steps()
+    group.set_variables(instances=[{**WEB, "track_scripts": ["a"]}], scripts=[{"name": "a", "command": "/bin/false"}])
+    assert group.get_error().endswith("ha_accept=new-check-fails:web")
 
 
 def build_by_hand(text: str, **instance: Any) -> Group:

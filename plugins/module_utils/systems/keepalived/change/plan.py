@@ -205,12 +205,16 @@ def _check_endings(cluster: KeepalivedCluster) -> list[Finding]:
 
 
 def _check_new_checks(cluster: KeepalivedCluster) -> Iterator[Finding]:
-    """Refuse to give the last master a check with which a peer has failed, as in a run that has stopped there."""
+    """Refuse to give the last master a check that no peer can try, or with which one has failed in an earlier run."""
+    working = {host for host, state in cluster.states.items() if state["pid"] and not state["is_in_maintenance"]}
     for host, validation in cluster.validations.items():
         if set(list_ready_nodes(cluster.states)) - {host}:
             continue
         for name in sorted(set(_list_remaining_instances(cluster, host)).intersection(validation["newly_checked"])):
-            if failed := [peer for peer in cluster.states if _fails_with_new_checks(cluster, peer, name)]:
+            if not working - {host}:
+                text = f"{name} gets a new check, and no standby can try it first. If it fails, {name} ends on {host}"
+                yield NEW_CHECK_FAILS.refuse("", text, "Bring a standby back, or try the check by hand", subject=name)
+            elif failed := [peer for peer in cluster.states if _fails_with_new_checks(cluster, peer, name)]:
                 text = f"{name} is in state fault on {', '.join(failed)} with the new checks, and would end on {host}"
                 yield NEW_CHECK_FAILS.refuse("", text, "Correct the check, or repair its service first", subject=name)
 
