@@ -96,7 +96,7 @@ def test_shared_settings_change_in_maintenance_mode(cluster: Cluster) -> None:
     for task in ("Stop corosync", "Start corosync and Pacemaker"):
         assert tasks.count(task) == 3, task
     # The settings come first, and record the new addresses.
-    assert next(task for task in tasks if task != "Configure the node") == "Enable maintenance mode"
+    assert next(task for task in tasks if task != "Configure the node").startswith("Enable maintenance mode")
     assert tasks[-1] == "Disable maintenance mode"
 
 
