@@ -50,7 +50,7 @@
           playbook: elasticsearch
           with: {node_sysctl: {net.core.somaxconn: 2345}, elasticsearch_config: {indices.recovery.max_byte: 60mb}}
           fails: true
-          prints: unknown setting.*No configuration was changed on any node
+          prints: unknown setting.*No setting of a machine was changed
         - name: Check that the kernel setting has not changed
           at: "{{ groups.elasticsearch }}"
           shell: grep -vx 2345 /proc/sys/net/core/somaxconn

@@ -15,6 +15,10 @@
       ansible.builtin.include_tasks: install.yml
       when: __cluster_plan.installs
 
+    - name: Test the new files before a setting of the machine changes
+      ansible.builtin.include_tasks: test_first.yml
+      when: __cluster_plan.prepares
+
     - name: Open the ports, and make the settings of the machine
       ansible.builtin.include_tasks: ../../cluster/tasks/prepare.yml
       when: __cluster_plan.prepares

@@ -31,6 +31,8 @@ def test_the_main_task_files_are_alike(system: str) -> None:
     assert read_tasks(system, "main.yml") == read_tasks("heartbeat", "main.yml")
     # A role may read something else first, and names its tasks in its own words.
     own_lines = r"(?m)^ *(- name:|#|module_defaults:|group/).*\n"
+    # Elasticsearch tests its files by a start, which the step validate must not make.
+    own_lines += r"|^ *ansible.builtin.include_tasks: test_first.yml\n.*\n\n"
     tasks, heartbeat_tasks = (
         re.sub(own_lines, "", read_tasks(name, "cluster.yml")).partition("tasks/plan.yml")[2]
         for name in (system, "heartbeat")

@@ -35,6 +35,7 @@ def test_every_node_is_tested_first_and_the_master_restarts_last() -> None:
     plan = FakeCluster().plan()
     assert list_tasks("elasticsearch", plan) == ["together", "rolling", "finish"]
     assert (plan.details["tested"], list_turns(plan)) == (HOSTS, ["es2", "es3", "es1"])
+    assert plan.details["tested_first"] == HOSTS
 
 
 def test_only_the_allocation_limit_of_the_role_is_removed() -> None:
@@ -216,5 +217,6 @@ def test_a_node_that_was_stopped_by_hand_gets_its_files_and_stays_stopped() -> N
     plan = cluster.update_validations("es1", "es2", action="none").plan()
     assert [(step.node, step.action) for step in plan.steps] == [("es3", "write files, leave stopped")]
     assert (plan.details["stopped"], plan.details["tested"]) == (["es3"], ["es3"])
+    assert plan.details["tested_first"] == []
     cluster.states["es3"]["problems"] = []
     assert "es3: by hand" in cluster.list_warnings()

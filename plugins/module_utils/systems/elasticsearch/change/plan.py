@@ -129,6 +129,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             "finishing": finishing,
             "together": together,
             "tested": tested,
+            "tested_first": [host for host in tested if host in running],
             "allows_allocation": bool(starting or is_limited),
             "finishes": bool(changing or finishing or objects),
             "outside": [] if is_at_once else [host for host in running if host in together],
