@@ -47,9 +47,10 @@
           requests:
             - {method: PUT, path: _cluster/settings, body: {transient: {cluster.blocks.read_only: null}}}
 
+        # As a firewall in front of the node would. In a chain of the hook input, the role opens its ports.
         - name: Drop new connections to the transport port
           at: "{{ groups.elasticsearch }}"
-          shell: nft 'table inet scenario_new { chain input { type filter hook input priority 0; tcp dport 9300 tcp flags syn / syn,ack drop; }; }'
+          shell: nft 'table inet scenario_new { chain pre { type filter hook prerouting priority 0; tcp dport 9300 tcp flags syn / syn,ack drop; }; }'
         - {name: Run the role while only old connections work, refusal: "cannot open a new connection to node1 .*:9300"}
         - {name: Open the port, at: "{{ groups.elasticsearch }}", shell: nft delete table inet scenario_new}
 
