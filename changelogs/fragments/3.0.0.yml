@@ -115,6 +115,9 @@ bugfixes:
   - heartbeat, keepalived - a run ended green although a health check could not pass, as with a wrong port. It now fails if the service answers at the VIP.
   - keepalived - a run that a new check had stopped at a backup gave that check to the master when it was repeated, so that the VIP ended. It is now refused.
   - keepalived - a new check could end the VIP while no standby ran that would have tried it first. That now needs the consent ``new-check-fails``.
+  - >-
+    keepalived - a run went on, and could end green, before keepalived had judged a new or changed check. A wrong script then ended the VIP.
+    Each node now waits as long as that check needs to fail.
   - keepalived - a backup counted as ready for some seconds although its health check had never passed.
   - keepalived - the daemon is restarted if an interrupted run has repaired a unit that was edited by hand.
   - keepalived - the message about a failed notify script says what to do if it only logs.
@@ -295,6 +298,9 @@ known_issues:
   - >-
     tomcat - with ``tomcat_manager=backup``, or with session ids in URLs, a crash during a takeover can end a session. Tomcat changes its id before the user
     learns the new one. Keep ``sticky_session`` on.
+  - >-
+    keepalived - a wrong check for all real servers of LVS reaches the master, too, and the run fails only at its end. The result on a backup proves
+    nothing, because it may lack the address from which the master asks. Change the check of one real server first.
   - >-
     keepalived - a failed notify script of the master counts as an outage, also if it only logs. The role cannot know what it is for. Let such a script end
     with 0.

@@ -60,6 +60,10 @@ def test_a_check_with_a_weight_moves_the_addresses_and_brings_them_back(cluster:
     cluster.play("weight.yml")
 
 
+def test_a_wrong_check_stops_the_run_before_the_master(cluster: Cluster) -> None:
+    cluster.play("wrong_check.yml")
+
+
 def test_a_run_fails_if_vrrp_works_but_clients_get_no_answer(cluster: Cluster) -> None:
     cluster.play("clients.yml")
 

@@ -56,6 +56,18 @@ def test_both_real_servers_answer_in_turn(guest: Guest, port: int, name: str) ->
     assert ask(guest, port) == [f"{name}1"] * 3 + [f"{name}2"] * 3
 
 
+def test_a_run_fails_if_its_new_checks_take_all_real_servers_out(guest: Guest) -> None:
+    direct, nat = VARIABLES["keepalived_virtual_servers"]
+    # The last try comes long after the run would have ended.
+    options = {"connect_port": 81, "retry": 10, "delay_before_retry": 9, "connect_timeout": 1}
+    checks = [{"type": "TCP_CHECK", "options": options}]
+    wrong = {**direct, "real_servers": [{**real, "checks": checks} for real in direct["real_servers"]]}
+    variables = {**VARIABLES, "keepalived_virtual_servers": [wrong, nat], "keepalived_settle_timeout": 1}
+    assert f"TCP {VIP}:80 has no real server" in guest.provision("keepalived", GROUPS, fails=True, **variables)
+    guest.provision("keepalived", GROUPS, **VARIABLES)
+    guest.wait_for("test $(grep -c Route /proc/net/ip_vs) = 2")
+
+
 def test_verify_warns_of_one_real_server_that_is_down(guest: Guest) -> None:
     guest.run_on_client("systemctl stop direct1")
     guest.wait_for("test $(grep -c Route /proc/net/ip_vs) = 1")

@@ -17,3 +17,6 @@
 
     - name: Let keepalived load the new configuration
       ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"
+
+- name: Try the new checks
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/try_checks.yml"

@@ -8,6 +8,9 @@
 - name: Let keepalived load the new configuration
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"
 
+- name: Try the new checks
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/try_checks.yml"
+
 - name: Wait until the node is healthy, unless it was stopped by hand
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"
   when: cluster_turn.expected is defined

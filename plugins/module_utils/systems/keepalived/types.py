@@ -396,6 +396,8 @@ class Change(TypedDict):
     removed: list[str]
     #: the instances that get a check which has not run on this node yet
     newly_checked: list[str]
+    #: seconds after the change in which the node looks healthy although a new check fails
+    trial_s: int
     #: the instances whose sync group gets a new one. keepalived then elects their master again.
     regrouped: list[str]
 

@@ -34,6 +34,53 @@ def test_the_least_that_is_enough_is_done() -> None:
     assert decide(write(), write("version 2"))["action"] == "reload"
 
 
+def track(**commands: str) -> str:
+    blocks = [f'vrrp_script {name} {{\nscript "{line}"\ninterval 2\nfall 3\n}}\n' for name, line in commands.items()]
+    return "".join(blocks) + write("track_script {", *commands, "}")
+
+
+@pytest.mark.parametrize(
+    ("new", "trial_s"),
+    [
+        (track(a="/bin/false"), 8),
+        (track(a="/bin/true", b="/bin/false"), 8),
+        (track(a="/bin/true", firewall_check_web="/bin/false"), 3),
+        (track(a="/bin/true") + "\nglobal_defs {\nscript_user other\n}", 8),
+        (track(a="/bin/true") + "\nglobal_defs {\nrouter_id other\n}", 0),
+        (track(a="/bin/false").replace("eth0", "eth1"), 0),
+    ],
+    ids=["changed", "new", "firewall", "other user", "same check", "restart"],
+)
+def test_a_reload_gives_a_new_script_the_time_to_fail(new: str, trial_s: int) -> None:
+    assert decide(track(a="/bin/true"), new)["trial_s"] == trial_s
+
+
+def balance(*checks: str, settings: str = "") -> str:
+    servers = [f"real_server 192.0.2.2{number} 80 {{\n{check}\n}}" for number, check in enumerate(checks)]
+    return "\n".join(["virtual_server 192.0.2.10 80 {", "delay_loop 3", settings, *servers, "}"])
+
+
+TCP = "TCP_CHECK {\n}"
+OTHER_PORT = "TCP_CHECK {\nconnect_port 81\n}"
+
+
+@pytest.mark.parametrize(
+    ("new", "trial_s"),
+    [
+        (balance(OTHER_PORT, OTHER_PORT), 3 + 5 + 3 + 5),
+        (balance("TCP_CHECK {\nconnect_timeout 1\nretry 0\n}", settings="connect_timeout 9"), 3 + 1),
+        (balance("MISC_CHECK {\nmisc_path /bin/false\nretry 0\n}"), 3 + 3),
+        (balance(TCP, TCP, settings="virtualhost shop"), 3 + 5 + 3 + 5),
+        (balance(TCP, OTHER_PORT), 0),
+        (balance(TCP, TCP, TCP), 0),
+        (balance(f"weight 2\n{TCP}", f"weight 2\n{TCP}"), 0),
+    ],
+    ids=["all changed", "own timers", "script", "other host", "one stays", "one more", "weights"],
+)
+def test_a_reload_gives_the_new_checks_of_all_real_servers_the_time_to_fail(new: str, trial_s: int) -> None:
+    assert decide(balance(TCP, TCP), new)["trial_s"] == trial_s
+
+
 def test_a_reason_names_what_differs_but_no_value() -> None:
     assert decide(write(), write("priority 90", "debug 1"))["reasons"] == ["web changes priority, debug"]
     assert decide("a {\n x\n}\n", "b {\n x\n}\npassword x")["reasons"] == ["new b", "new password", "no a any more"]

@@ -271,7 +271,7 @@ def test_a_node_that_was_stopped_by_hand_gets_only_its_files(group: ServingGroup
     assert f"n2: {STOP}" in str(group.warnings)
     group.change(priority_step=5)
     assert group.describe_plan() == "n1 reload: nothing; n2 write: nothing"
-    assert list_turn_tasks("keepalived", group.plan())[-1] == ["write", "load"]
+    assert list_turn_tasks("keepalived", group.plan())[-1] == ["write", "load", "try_checks"]
     group.change(unit_extra="Nice=1")
     assert "no other node is ready to take over" in group.describe_plan()
     group.stop("n1", STOP)

@@ -113,6 +113,13 @@ def test_a_fault_is_told_with_its_check() -> None:
     ]
 
 
+@pytest.mark.parametrize(("init_state", "has_failed"), [("INIT", False), ("INIT/RELOAD", False), ("unknown", True)])
+def test_a_check_that_has_not_run_has_not_failed(init_state: str, has_failed: bool) -> None:
+    """These are the words of keepalived 2.2.7."""
+    text = f" VRRP Script = chk\n   Init state = {init_state}\n   Status = BAD\n   Script uid:gid = 0:0\n"
+    assert ("chk" in dump.parse_scripts(f"{text}------< Interfaces >------\n").failed) == has_failed
+
+
 def test_a_node_that_waits_for_a_silent_master_is_at_rest_but_the_group_is_not_healthy() -> None:
     waiting = make_state("fault", failed_scripts=["arp_check_web"], neighbours={"2001:db8::100": ""})
     assert list_problems(waiting) == []

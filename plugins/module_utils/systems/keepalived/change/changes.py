@@ -9,9 +9,10 @@ from dataclasses import dataclass
 from typing import Optional
 
 from ....pipeline.types import Action
-from ..config.checks import describe_checks, list_sections
+from ..config.checks import compute_trial_s, describe_checks, list_sections
 from ..config.parser import Document, Statement, find_all, merge_blocks
 from ..config.routers import Router, list_advert_differences, list_protocol_differences, read_routers
+from ..config.virtual_servers import compute_lvs_trial_s
 from ..types import Change
 
 #: global keywords that keepalived reads only when it starts (keepalived.conf(5))
@@ -39,6 +40,7 @@ def decide_change(running: Optional[RunningConfig], new_document: Document) -> C
             synchronized_changes=[],
             removed=[],
             newly_checked=[],
+            trial_s=0,
             regrouped=[],
         )
     old_routers, unreadable = read_routers(running.document)
@@ -60,6 +62,13 @@ def decide_change(running: Optional[RunningConfig], new_document: Document) -> C
     if action != "none":
         risks += [f"the running configuration cannot be compared ({entry})" for entry in unreadable]
     regrouped = _list_regrouped_instances(new_document, {new["name"] for _old, new in pairs})
+    new_checks = [
+        (old["name"], new["name"], checks)
+        for old, new in pairs
+        if (checks := describe_checks(new_document, new["name"]) - describe_checks(running.document, old["name"]))
+    ]
+    # After a restart, keepalived itself waits for the first result of each script, but not of a real server's check.
+    trials = [compute_trial_s(new_document, name, checks) for _old, name, checks in new_checks if action == "reload"]
     return {
         "action": action,
         "regrouped": regrouped,
@@ -71,11 +80,8 @@ def decide_change(running: Optional[RunningConfig], new_document: Document) -> C
             *(f"the sync group of {name} gets a new instance" for name in regrouped),
         ],
         "removed": sorted(_list_servers_and_routes(running.document) - _list_servers_and_routes(new_document)),
-        "newly_checked": [
-            old["name"]
-            for old, new in pairs
-            if describe_checks(new_document, new["name"]) - describe_checks(running.document, old["name"])
-        ],
+        "newly_checked": [old_name for old_name, _name, _checks in new_checks],
+        "trial_s": max([compute_lvs_trial_s(running.document, new_document), *trials]),
     }
 
 

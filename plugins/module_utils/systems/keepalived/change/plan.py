@@ -212,7 +212,7 @@ def _check_new_checks(cluster: KeepalivedCluster) -> Iterator[Finding]:
             continue
         for name in sorted(set(_list_remaining_instances(cluster, host)).intersection(validation["newly_checked"])):
             if not working - {host}:
-                text = f"{name} gets a new check, and no standby can try it first. If it fails, {name} ends on {host}"
+                text = f"{name} gets a new check, and no standby can try it first. If it fails, no node has the VIP"
                 yield NEW_CHECK_FAILS.refuse("", text, "Bring a standby back, or try the check by hand", subject=name)
             elif failed := [peer for peer in cluster.states if _fails_with_new_checks(cluster, peer, name)]:
                 text = f"{name} is in state fault on {', '.join(failed)} with the new checks, and would end on {host}"

@@ -4,7 +4,9 @@
 
 from __future__ import annotations
 
+import math
 import re
+from collections.abc import Collection, Iterable
 from urllib.parse import urlsplit
 
 from ..types import Delays
@@ -96,14 +98,33 @@ def list_tracked_calls(document: Document, instance: str) -> list[Call]:
 
 
 def compute_delays(document: Document, instance: str) -> Delays:
-    """Return how long the scripts of an instance take. A check fails after its runs and its timeout."""
+    """Return how long the scripts of an instance take."""
+    return _compute_delays(list_tracked_calls(document, instance))
+
+
+def compute_trial_s(document: Document, instance: str, checks: Collection[str]) -> int:
+    """Return the seconds after a reload until keepalived has judged these of ``describe_checks``.
+
+    A new script has no result before its first run has ended. A changed one inherits the result of the former one,
+    until it has failed ``fall`` times.
+    """
+    delays = _compute_delays(
+        call
+        for call in list_tracked_calls(document, instance)
+        if any(check.startswith(f"track_script {call.section.value} ") for check in checks)
+    )
+    return math.ceil(max(delays["check"], delays["firewall"]))
+
+
+def _compute_delays(calls: Iterable[Call]) -> Delays:
+    """A check fails after its runs and its timeout."""
 
     def get_number(call: Call, keyword: str, default: float) -> float:
         text = call.options.get(keyword) or get_value(call.section.block, keyword)
         return float(text) if text.replace(".", "", 1).isdecimal() else default
 
     delays = Delays(check=0, firewall=0, cloud=0)
-    for call in list_tracked_calls(document, instance):
+    for call in calls:
         interval = get_number(call, "interval", 1)
         timeout = get_number(call, "timeout", interval)
         fall = get_number(call, "fall", 1)

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import ipaddress
+import math
 from collections.abc import Iterator, Sequence
 from typing import TypedDict
 
@@ -50,6 +51,49 @@ def read_virtual_servers(document: Document) -> list[VirtualServer]:
     ]
 
 
+def compute_lvs_trial_s(old: Document, new: Document) -> int:
+    """Return the seconds after a reload until a virtual server may have lost all real servers to their new checks.
+
+    A real server stays in use until such a check has failed. If one keeps its checks, clients are served.
+    """
+    times = [0.0]
+    for section in find_all(new.statements, "virtual_server"):
+        former = [entry for entry in find_all(old.statements, "virtual_server") if entry.words == section.words]
+        known = [checks for entry in former for checks in _describe_checks(entry)]
+        if former and not any(checks in known for checks in _describe_checks(section)):
+            times += [
+                _compute_check_s([*section.block, *real.block, *check.block], check.keyword)
+                for real in find_all(section.block, "real_server")
+                for check in _list_checks(real)
+            ]
+    return math.ceil(max(times))
+
+
+def _describe_checks(section: Statement) -> list[tuple[Sequence[str], list[Statement]]]:
+    """Return each real server of a virtual server, with what decides whether it passes."""
+    return [
+        (real.words, [*find_all([*section.block, *real.block], "virtualhost"), *_list_checks(real)])
+        for real in find_all(section.block, "real_server")
+    ]
+
+
+def _list_checks(real_server: Statement) -> list[Statement]:
+    return [line for line in real_server.block if line.keyword.endswith(("_CHECK", "_GET"))]
+
+
+def _compute_check_s(settings: Sequence[Statement], kind: str) -> float:
+    """Return how long a check takes at most to fail. Of two settings, the later one counts."""
+
+    def get_number(default: float, *keywords: str) -> float:
+        values = [line.value for line in find_all(settings, *keywords)]
+        return float(values[-1]) if values and values[-1].replace(".", "", 1).isdecimal() else default
+
+    interval = get_number(60, "delay_loop")
+    timeout = get_number(interval, "misc_timeout") if kind == "MISC_CHECK" else get_number(5, "connect_timeout")
+    retries = get_number(1, "retry", "nb_get_retry")
+    return get_number(interval, "warmup") + timeout + retries * (get_number(3, "delay_before_retry") + timeout)
+
+
 def _read_block(document: Document, section: Statement) -> Iterator[VirtualServer]:
     selectors = [section.words[1:]]
     if section.value == "group":
@@ -74,7 +118,7 @@ def _read_block(document: Document, section: Statement) -> Iterator[VirtualServe
 
 def _read_real_server(section: Statement, method: str) -> RealServer:
     address, port = _parse_endpoint(section.words[1:])
-    has_check = any(line.keyword.endswith(("_CHECK", "_GET")) for line in section.block)
+    has_check = bool(_list_checks(section))
     return RealServer(address=address, port=port, method=_get_method(section, method), has_check=has_check)
 
 

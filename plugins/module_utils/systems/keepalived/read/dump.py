@@ -28,6 +28,8 @@ _STATES = {0: "init", 1: "backup", 2: "master", 3: "fault", 97: "deleted", 98: "
 #: Where the versions write the dump, below the root of the process: its /tmp may be private.
 _DUMP_DIRECTORIES = ("tmp", "run/keepalived", "run")
 _DUMPS = ("keepalived.json", "keepalived.data", "keepalived_check.data")
+#: A script without a result has the status BAD, too: after a start, and if a reload has added it.
+_HAS_NOT_RUN = re.compile(r"Init state = INIT(/RELOAD)?\n")
 _T = TypeVar("_T")
 
 
@@ -116,9 +118,10 @@ def parse_scripts(text: str) -> Scripts:
     if "------< Interfaces >------" not in text:
         raise HostError("keepalived.data is not complete")
     blocks = re.findall(r"(?m)^ VRRP Script = (.+)\n((?:   .*\n)*)", text)
+    results = {name: lines for name, lines in blocks if not _HAS_NOT_RUN.search(lines)}
     return Scripts(
         [name for name, lines in blocks if "Insecure = yes" not in lines],
-        {name: _find_user(lines) for name, lines in blocks if "Status = BAD" in lines and "= INIT\n" not in lines},
+        {name: _find_user(lines) for name, lines in results.items() if "Status = BAD" in lines},
     )
 
 

@@ -1,0 +1,9 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# After a reload, keepalived reports a changed check as good until it has failed often enough.
+- name: Wait until keepalived has judged the new checks
+  ansible.builtin.wait_for:
+    timeout: "{{ __keepalived_node.trial_s }}"
+  when: __keepalived_node.trial_s > 0
