@@ -1054,8 +1054,13 @@ releases:
         dropped, now or after a failover. It also knows ``no_accept``.
       - keepalived - a backup counted as ready for some seconds although its health
         check had never passed.
+      - keepalived - a new check could end the VIP while no standby ran that would
+        have tried it first. That now needs the consent ``new-check-fails``.
       - keepalived - a run that a new check had stopped at a backup gave that check
         to the master when it was repeated, so that the VIP ended. It is now refused.
+      - keepalived - a run went on, and could end green, before keepalived had judged
+        a new or changed check. A wrong script then ended the VIP. Each node now waits
+        as long as that check needs to fail.
       - keepalived - plan and check-up read single quotes and escapes in the line
         of a script as keepalived does.
       - keepalived - the daemon is restarted if an interrupted run has repaired a
@@ -1131,8 +1136,8 @@ releases:
       - drill - a stopped service has the budget of a frozen one, because the timers
         promise no more. For a stricter one, set ``drill_budgets``. A cloud address
         needs a VIP beside it, which the probes ask.
-      - elasticsearch - the role does not check for room before it copies its archive,
-        because the size is known only afterwards. After "No space left on device",
+      - elasticsearch - the role does not check for room before it fetches and unpacks
+        its archive, because that size is known only afterwards. If the disk is full,
         make room and run again.
       - heartbeat daemon - it does not start while a service of ``haresources`` is
         masked, because it cannot ask whether that service still runs. Unmask that
@@ -1150,6 +1155,10 @@ releases:
         A backup is silent in VRRP, so a stopped one looks the same. The VIP returns
         when the check passes. Drain a peer instead of stopping it. A check in ``keepalived_scripts``
         without a weight always gives it up.
+      - keepalived - a wrong check for all real servers of LVS reaches the master,
+        too, and the run fails only at its end. The result on a backup proves nothing,
+        because it may lack the address from which the master asks. Change the check
+        of one real server first.
       - keepalived - verify does not know the result of a notify line in ``extra``
         or in your own template, because keepalived keeps none. It says so. Use the
         key ``notify``, and take its lines from the role's template.
