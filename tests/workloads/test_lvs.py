@@ -62,7 +62,7 @@ def test_a_run_fails_if_its_new_checks_take_all_real_servers_out(guest: Guest) -
     options = {"connect_port": 81, "retry": 10, "delay_before_retry": 9, "connect_timeout": 1}
     checks = [{"type": "TCP_CHECK", "options": options}]
     wrong = {**direct, "real_servers": [{**real, "checks": checks} for real in direct["real_servers"]]}
-    variables = {**VARIABLES, "keepalived_virtual_servers": [wrong, nat], "keepalived_settle_timeout": 1}
+    variables = {**VARIABLES, "keepalived_virtual_servers": [wrong, nat]}
     assert f"TCP {VIP}:80 has no real server" in guest.provision("keepalived", GROUPS, fails=True, **variables)
     guest.provision("keepalived", GROUPS, **VARIABLES)
     guest.wait_for("test $(grep -c Route /proc/net/ip_vs) = 2")
