@@ -9,13 +9,17 @@ import glob
 from .parser import parse_config
 
 _PORTS = ["[0-9]" * digits for digits in (4, 5)]
-#: the copies from before a change
-ROLLBACK_DIRS = "before-2???????T??????"
+_DATE = "2???????T??????"
+#: the copies from before a change, a start or a restart. Each has a directory for each port.
+ROLLBACK_DIRS = [f"before-{_DATE}{end}" for end in ("", "-discarded", "-restart")]
+#: the keys that a repair has deleted, and the names of their files
+DISCARDED_DIR = "discarded"
+DISCARDED_FILES = f"*-{_DATE}-*.rdb"
 HANDOVER_PROGRAM = "handover.pyz"
 HANDOVER_MODULE = "systems.redis_cluster.change.handover.program"
 #: In the directory of a master that the verb move has placed. Its watcher deletes it when it has become a replica.
 MOVE_MARK = "moved-here"
-DATA_DIR_ENTRIES = [*_PORTS, *(f"{port}.copy-*" for port in _PORTS), ROLLBACK_DIRS]
+DATA_DIR_ENTRIES = [*_PORTS, *(f"{port}.copy-*" for port in _PORTS), *ROLLBACK_DIRS, DISCARDED_DIR]
 CONFIG_DIR_ENTRIES = [
     "guard.py",
     HANDOVER_PROGRAM,

@@ -11,6 +11,8 @@ from ....uninstall.types import RETURN_NOTE, Footprint
 from ..config.entries import (
     CONFIG_DIR_ENTRIES,
     DATA_DIR_ENTRIES,
+    DISCARDED_DIR,
+    DISCARDED_FILES,
     HANDOVER_PROGRAM,
     ROLLBACK_DIRS,
     list_instance_entries,
@@ -39,6 +41,12 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[N
     texts = {instance["port"]: instance["config"]["text"] for instance in config["instances"]} if config else {}
     entries = {f"{data_dir}/{port}": list_instance_entries(texts.get(port, "")) for port in ports}
     needs = _list_needs(params, entries)
+    data = {
+        **entries,
+        **{f"{path}.copy-*": names for path, names in entries.items()},
+        **{f"{data_dir}/{name}": [str(port) for port in ports] for name in ROLLBACK_DIRS},
+        f"{data_dir}/{DISCARDED_DIR}": [DISCARDED_FILES],
+    }
     source_dirs = []
     if params["source"]:
         source_dirs = [build_dir, program_dir]
@@ -61,11 +69,8 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[N
             *(f"{data_dir}/{port}/redis.conf" for port in ports),
         ],
         package_data=[f"{parent}/{params['flavour']}" for parent in ("/var/lib", "/etc", "/var/log")],
-        data=[*entries, f"{data_dir}/{ROLLBACK_DIRS}"],
-        data_entries=[
-            *(f"{path}/{name}" for path, names in entries.items() for name in names),
-            *(f"{data_dir}/{ROLLBACK_DIRS}/{port}" for port in ports),
-        ],
+        data=list(data),
+        data_entries=[f"{path}/{name}" for path, names in data.items() for name in names],
         needs=needs,
         kernel_settings=[] if variables["transparent_hugepages"] == "unmanaged" else [_HUGE_PAGES],
         notes=[RETURN_NOTE] if params["replace_config"] else [],
