@@ -56,6 +56,8 @@ _SHARED_PATHS = (
 _RULE_OF_NO_OPENING = re.compile(
     r'\b(drop|reject|(?<!policy )(?<!"lo" )accept)\b(?!( with tcp reset)? comment "steadfast: )'
 )
+#: systemd 256 and later start it at the first boot with sshd, which the lab installs on a running machine.
+_SSH_SOCKET = "sshd-unix-local.socket"
 _BOOT_LINK = re.compile(r"/etc/(?:systemd/system/[^/]+\.(?:wants|requires)/|rc.\.d/[SK]\d\d)([^/]+)")
 #: name and value of the link for a unit's Alias=, which comes and goes with those
 _ALIAS = re.compile(r"/etc/systemd/system/[^/]+ l .*/lib/systemd/system/([^/]+)")
@@ -167,7 +169,8 @@ def find_leftovers(before: Snapshot, after: Snapshot, stopped_units: Collection[
     """Return what an uninstall has not undone. ``stopped_units`` are those that it says stay off. Raises ValueError."""
     leftovers = _list_new_dependencies(before, after)
     for change in list_changes(before, after):
-        if change.kind == "process" and change.new and before["boot"] != after["boot"]:
+        starts_at_boot = change.kind == "process" or change.name == _SSH_SOCKET
+        if starts_at_boot and change.new and before["boot"] != after["boot"]:
             # A drill or a verb has rebooted the machine.
             continue
         # Upgrades rewrite files, and drills restart services.
