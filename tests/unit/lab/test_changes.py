@@ -161,6 +161,13 @@ def test_an_uninstall_may_leave_no_change(edit: Edit) -> None:
     assert [change.name for change in find_leftovers(make_snapshot(), make_snapshot(edit))] == [edit[1]]
 
 
+def test_only_a_reboot_explains_systemds_socket_for_sshd() -> None:
+    socket = ("unit", "sshd-unix-local.socket", "loaded active")
+    assert find_leftovers(make_snapshot(), make_snapshot(socket))
+    assert find_leftovers(make_snapshot(), make_snapshot(socket, ("boot", "id", "2"))) == []
+    assert find_leftovers(make_snapshot(), make_snapshot(("unit", "ha.socket", "loaded active"), ("boot", "id", "2")))
+
+
 def test_after_a_reboot_a_process_may_be_new_but_not_gone() -> None:
     reboot = ("boot", "id", "2")
     assert not find_leftovers(make_snapshot(), make_snapshot(reboot, ("process", "colleague.service", "2")))
