@@ -1103,6 +1103,8 @@ releases:
         still loaded. It now waits as long as the replica makes progress, within ``TimeoutStopSec``.
         If it gives up, that replica is not elected until it is in sync again. If
         that cannot be ensured, the journal says so.
+      - redis_cluster - the uninstall did not name the copies of discarded keys, and
+        ``ha_delete_data`` left them on the node.
       - tomcat - a first run could fail with ``sessions-not-copied``, because a Tomcat
         missed a session of the role's own check. While all start, that check leaves
         none.
