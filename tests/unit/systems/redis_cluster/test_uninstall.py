@@ -9,6 +9,7 @@ from pathlib import PurePath
 
 import pytest
 from first_examples import SYSTEMS, make_facts, make_run
+from module_utils.uninstall.types import Footprint
 from pipeline_run import ROOT
 
 DATA_DIR = "/var/lib/steadfast-redis"
@@ -21,12 +22,21 @@ COPIES = sorted(
 )
 
 
-@pytest.mark.parametrize("path", [*COPIES, f"{DATA_DIR}/before-{DATE}/7000", f"{DATA_DIR}/7000.copy-{DATE}/dump.rdb"])
-def test_a_copy_is_data_that_can_be_deleted(path: str) -> None:
+@pytest.fixture(scope="module")
+def footprint() -> Footprint:
     run = make_run("redis_cluster", make_facts("Debian 13"))
     cluster = run.render()
     host, config = next(iter(cluster.configs.items()))
     variables = {key.removeprefix("redis_cluster_"): value for key, value in run._variables[host].items()}
-    footprint = SYSTEMS["redis_cluster"].describe_footprint(variables, cluster.params[host], config)
+    return SYSTEMS["redis_cluster"].describe_footprint(variables, cluster.params[host], config)
+
+
+@pytest.mark.parametrize("path", [*COPIES, f"{DATA_DIR}/before-{DATE}/7000", f"{DATA_DIR}/7000.copy-{DATE}/dump.rdb"])
+def test_a_copy_is_data_that_can_be_deleted(footprint: Footprint, path: str) -> None:
     assert any(map(PurePath(path).parent.match, footprint.data))
     assert any(map(PurePath(path).match, footprint.data_entries))
+
+
+@pytest.mark.parametrize("name", ["7000.copy-mine", "7000.copy-2027-01-05", f"before-{DATE}-mine", "discarded.old"])
+def test_a_copy_of_an_operator_is_not_deleted(footprint: Footprint, name: str) -> None:
+    assert not any(map(PurePath(DATA_DIR, name).match, footprint.data))

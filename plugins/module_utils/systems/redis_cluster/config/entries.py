@@ -12,6 +12,8 @@ _PORTS = ["[0-9]" * digits for digits in (4, 5)]
 _DATE = "2???????T??????"
 #: the copies from before a change, a start or a restart. Each has a directory for each port.
 ROLLBACK_DIRS = [f"before-{_DATE}{end}" for end in ("", "-discarded", "-restart")]
+#: what the directory of an instance gets at its end, when a repair starts that instance empty
+COPY_SUFFIX = f".copy-{_DATE}"
 #: the keys that a repair has deleted, and the names of their files
 DISCARDED_DIR = "discarded"
 DISCARDED_FILES = f"*-{_DATE}-*.rdb"

@@ -10,6 +10,7 @@ from ....host.directories import DirectoryNeed, require_trusted
 from ....uninstall.types import RETURN_NOTE, Footprint
 from ..config.entries import (
     CONFIG_DIR_ENTRIES,
+    COPY_SUFFIX,
     DATA_DIR_ENTRIES,
     DISCARDED_DIR,
     DISCARDED_FILES,
@@ -43,7 +44,7 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[N
     needs = _list_needs(params, entries)
     data = {
         **entries,
-        **{f"{path}.copy-*": names for path, names in entries.items()},
+        **{path + COPY_SUFFIX: names for path, names in entries.items()},
         **{f"{data_dir}/{name}": [str(port) for port in ports] for name in ROLLBACK_DIRS},
         f"{data_dir}/{DISCARDED_DIR}": [DISCARDED_FILES],
     }
