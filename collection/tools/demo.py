@@ -80,6 +80,7 @@ class Demo:
     def _make_playbook_step(self, title: str, *arguments: str) -> progress.Step:
         inventories = [f"build/lab/{self.lab}/inventory.yml", "molecule/lab/inventory", f"{self.scenario}/inventory"]
         command = [".venv/bin/ansible-playbook", *(f"--inventory={path}" for path in inventories), *arguments]
+        command += ["--extra-vars", json.dumps({"scenario_is_demo": True})]
         # As Molecule does, over the lab's own connection: podman exec takes several times as long.
         lab = Path("molecule/lab").absolute()
         environment = {"PYTHONPATH": str(lab), "ANSIBLE_CONNECTION_PLUGINS": f"{lab}/connection"}

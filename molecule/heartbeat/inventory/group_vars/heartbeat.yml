@@ -19,7 +19,9 @@ scenario_addresses:
   - {ip: "{{ lab_networks.service.vips6[0] }}", prefix: "{{ lab_networks.service.prefix6 }}", device: "{{ lab_interfaces.service }}"}
   - {ip: "{{ lab_networks.service.vips[2] }}", prefix: "{{ lab_networks.service.prefix }}", device: "{{ lab_interfaces.service }}"}
 scenario_preferred_nodes: [node1, node2]
-heartbeat_vip_groups:
+# A drill watches one group of addresses, so the demo has no other.
+heartbeat_vip_groups: "{{ scenario_groups[:1] if scenario_is_demo | default(false) else scenario_groups }}"
+scenario_groups:
   # nginx runs on both nodes outside of the group, so that only the addresses move
   - node: "{{ scenario_preferred_nodes[0] }}"
     addresses: "{{ scenario_addresses if scenario_has_third_address | bool else scenario_addresses[:2] }}"

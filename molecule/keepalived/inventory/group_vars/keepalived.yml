@@ -5,7 +5,9 @@
 # the lab's connection is root already
 ansible_become: false
 
-keepalived_instances:
+# A drill watches one group of addresses, so the demo has no other.
+keepalived_instances: "{{ scenario_groups[:1] if scenario_is_demo | default(false) else scenario_groups }}"
+scenario_groups:
   # Dual stack, which gives two coupled instances. Unicast, no preemption.
   - name: web
     virtual_router_id: 51
