@@ -38,6 +38,13 @@ def test_the_page_has_every_kind(project: Path) -> None:
     assert re.findall(r"^\| `(\w+)` \|", text, re.M) == list(KINDS)
 
 
+def test_no_shipped_drill_sets_a_private_variable_of_a_role(project: Path) -> None:
+    """The demos pass these files as extra variables, which win over what a task registers."""
+    tasks = "".join(path.read_text(encoding="utf-8") for path in project.glob("roles/**/*.yml"))
+    shipped = {name for path in project.glob("molecule/lab/drills/*/*.yml") for name in load(path)}
+    assert shipped & set(re.findall(r"\b__\w+", tasks)) == set()
+
+
 def test_every_shipped_drill_passes_the_checks_of_the_role(project: Path) -> None:
     nodes = ["app1", "app2", "app3"]
     commands = dict.fromkeys(nodes, Commands(power_off=["off"], power_on=["on"]))

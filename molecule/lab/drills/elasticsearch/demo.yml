@@ -17,7 +17,7 @@ drill_power_on_command: "{{ lab_driver }} power on {{ node }} --lab {{ lab_name 
 # The holder is the elected master. The health rules are those of elasticsearch_verify.
 ha_system: elasticsearch
 
-__drill_cluster: &cluster
+__drill_nodes_to_ask: &cluster
   target: "{{ hostvars.node1.lab_addresses.service }}"
   port: 9200
   seeds: ["{{ hostvars.node2.lab_addresses.service }}:9200", "{{ hostvars.node3.lab_addresses.service }}:9200"]
