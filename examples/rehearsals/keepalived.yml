@@ -6,3 +6,4 @@
 addresses: {web1: 192.0.2.11, web2: 192.0.2.12}
 variables:
   node_packages: [nginx]
+  node_services: {nginx: started}
