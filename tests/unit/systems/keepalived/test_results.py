@@ -75,6 +75,25 @@ def test_a_node_is_not_ready_until_its_check_has_passed() -> None:
     assert not read(group, "n2", error="exit code 1", counts_from=0, has_passed=True)["problems"]
 
 
+@pytest.mark.parametrize("role", ["backup", "fault"])
+@pytest.mark.parametrize("failed", ["", "health_check_web_1"])
+@pytest.mark.parametrize("is_excused", [False, True])
+@pytest.mark.parametrize("counts_from", [0, 30])
+def test_a_backup_whose_check_has_never_passed_is_ready_at_no_moment(
+    role: str, failed: str, is_excused: bool, counts_from: int
+) -> None:
+    """State, failed checks and record are read one after the other. A try that misses an advert is excused."""
+    group = start(health_checks=[{"tcp": "80"}])
+    group.states["n2"]["instances"]["web"]["state"] = role
+    record = {"error": "exit code 1", "counts_from": counts_from, "is_excused": is_excused, "has_passed": False}
+    assert read(group, "n2", failed, **record)["problems"]
+
+
+def test_a_master_keeps_the_vip_for_a_service_that_has_not_started_yet() -> None:
+    group = start(health_checks=[{"tcp": "80"}])
+    assert not read(group, "n1", error="exit code 1", counts_from=0, is_excused=True, has_passed=False)["problems"]
+
+
 def test_a_replica_is_healthy_but_no_successor() -> None:
     group = start(health_checks=[{"tcp": "80", "primary_only": True}])
     group.states["n2"]["instances"]["web"]["state"] = "fault"
@@ -120,7 +139,7 @@ def test_a_weighted_check_that_fails_on_one_node_fails_verify(host: str) -> None
 
 def test_no_node_is_called_ready_beside_an_accepted_outage() -> None:
     group = start(health_checks=[{"tcp": "80"}])
-    read(group, "n2", "health_check_web_1")
+    read(group, "n2", "health_check_web_1", error="exit code 1", counts_from=0, has_passed=True)
     summary = KEEPALIVED.describe_cluster(group.states)
     assert "n2 is ready" in qualify_summary(summary, judge(group).findings)
     assert "n2 is running. Clients may not be served" in qualify_summary(summary, judge(group, "slow").findings)

@@ -82,6 +82,7 @@ def _read_result(call: Call) -> Record:
 
 def _list_failed_checks(state: State, document: Document, failed: Mapping[str, str]) -> Iterator[ScriptFailure]:
     calls = {call.section.value: call for name in state["instances"] for call in list_tracked_calls(document, name)}
+    of_master = {call.section.value for name in state["held_here"] for call in list_tracked_calls(document, name)}
     entries = [entry for section in document.statements for entry in merge_blocks(section.block, "track_script")]
     for name, call in calls.items():
         settings = [*call.section.block, *(entry for entry in entries if entry.keyword == name)]
@@ -90,8 +91,10 @@ def _list_failed_checks(state: State, document: Document, failed: Mapping[str, s
             continue
         result = _read_result(call)
         # A backup has no start period. It is not ready while keepalived counts its first failures.
-        is_counting = not (result.get("has_passed", True) or result.get("is_excused"))
-        is_starting = call.kind == "health" and name not in failed and bool(result.get("counts_from", 1) or is_counting)
+        is_counting = not (result.get("has_passed", True) or (result.get("is_excused") and name in of_master))
+        # ``failed`` is read later than the instances. It may have a check whose instance is not in the state fault yet.
+        has_fault = name in state["failed_scripts"]
+        is_starting = call.kind == "health" and not has_fault and bool(result.get("counts_from", 1) or is_counting)
         if is_starting or name in failed or result.get("is_excused"):
             yield ScriptFailure(
                 kind="starting" if is_starting else "check",
