@@ -18,6 +18,7 @@ import signal
 import sys
 import tempfile
 import threading
+import time
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 
@@ -68,16 +69,27 @@ def _open_workspace(name: str, *, keeps_twin: bool) -> Iterator[Path]:
     finally:
         for number in _SIGNALS:
             signal.signal(number, signal.SIG_IGN)
-        # A thread that was just starting may still make a container.
-        for thread in threading.enumerate():
-            if thread is not threading.current_thread() and not thread.daemon:
-                thread.join()
+        _join_threads()
         shutil.rmtree(directory, ignore_errors=True)
         if keeps_twin and identity.directory.exists():
             _print_how_to_enter(identity)
         elif identity.directory.exists():
             log_progress("removing the twin")
             lifecycle.down(identity)
+
+
+def _join_threads() -> None:
+    """Wait for the other threads. One that was just starting may still make a container."""
+    for thread in threading.enumerate():
+        if thread is threading.current_thread() or thread.daemon:
+            continue
+        # It cannot be joined before it runs. If Ctrl-C has come earlier in its start, it never will.
+        for _try in range(100):
+            try:
+                thread.join()
+                break
+            except RuntimeError:
+                time.sleep(0.05)
 
 
 def _print_how_to_enter(identity: Identity) -> None:
