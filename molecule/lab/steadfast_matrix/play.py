@@ -136,7 +136,8 @@ def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
         "options": _build_options(example, cell),
         "from": ["others"] if fault.kind == "cut" and "peers" not in fault.options else [],
     }
-    end = [{"title": "Its end", "fault": _ENDS[fault.kind], "target": "last"}] if fault.kind in _ENDS else []
+    ending = fault.end or _ENDS.get(fault.kind)
+    end = [{"title": "Its end", "fault": ending, "target": "last"}] if ending else []
     variables = {
         "ha_system": fault.drilled_system or cell.system.name,
         "drill_confirm": True,
