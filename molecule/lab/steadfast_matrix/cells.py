@@ -30,8 +30,6 @@ class Fault:
     drilled_system: str = ""
     #: false if an idle node has nothing that this fault could break
     hits_idle_node: bool = True
-    #: the step that ends it, if neither its kind has one nor the example ends it
-    end: str = ""
 
 
 @dataclass(frozen=True)
@@ -99,13 +97,6 @@ _MACHINE = (
 )
 _NGINX = _list_process_faults("service", "nginx", "nginx.service")
 _SINGLE_NGINX = [replace(fault, hits_idle_node=False) for fault in _NGINX]
-#: The example of keepalived only moves the VIP. It does not restart nginx.
-_NGINX_WITHOUT_RESTART = [
-    replace(fault, title=f"{fault.title}, and the drill starts it again", end="service_start")
-    if fault.kind == "process_kill"
-    else fault
-    for fault in _NGINX
-]
 _APACHE = [
     replace(fault, drilled_system="keepalived") for fault in _list_process_faults("apache", "Apache", "apache2.service")
 ]
@@ -143,7 +134,7 @@ SYSTEMS: Mapping[str, System] = {
         System(
             "keepalived",
             "keepalived",
-            [*_list_process_faults("daemon", "keepalived"), *_NGINX_WITHOUT_RESTART, *_MACHINE],
+            [*_list_process_faults("daemon", "keepalived"), *_NGINX, *_MACHINE],
         ),
         System(
             "pacemaker",

@@ -22,23 +22,20 @@ class Limit:
     remedy: str
     advice: str
     variables: Mapping[str, object] = field(default_factory=dict)
+    #: the command that the operator has to run on the broken node afterwards, if there is no remedy
+    repair: Sequence[str] = ()
 
 
-#: The example of keepalived with ``arp_check``.
-_KEEPALIVED_CHECKS: Mapping[str, object] = {
-    "keepalived_instances": [
-        {
-            "name": "web",
-            "virtual_router_id": 51,
-            "addresses": [
-                {"ip": "{{ lab_networks.service.vips[0] }}", "prefix": 24},
-                {"ip": "{{ lab_networks.service.vips6[0] }}", "prefix": 64},
-            ],
-            "health_checks": [{"url": "http://127.0.0.1/"}],
-            "firewall_check": True,
-            "arp_check": True,
-        }
+#: The instance of keepalived's example.
+_INSTANCE: Mapping[str, object] = {
+    "name": "web",
+    "virtual_router_id": 51,
+    "addresses": [
+        {"ip": "{{ lab_networks.service.vips[0] }}", "prefix": 24},
+        {"ip": "{{ lab_networks.service.vips6[0] }}", "prefix": 64},
     ],
+    "health_checks": [{"url": "http://127.0.0.1/"}],
+    "firewall_check": True,
 }
 
 LIMITS: Sequence[Limit] = (
@@ -60,7 +57,20 @@ LIMITS: Sequence[Limit] = (
         "so the backup becomes a second master.",
         "checks",
         "Set `arp_check: true` in the instance: the backup then waits while another machine answers for the VIP.",
-        _KEEPALIVED_CHECKS,
+        {"keepalived_instances": [{**_INSTANCE, "arp_check": True}]},
+    ),
+    Limit(
+        "keepalived",
+        ("service-kill/serving", "service-kill/idle"),
+        "A health check only moves the VIP. A killed nginx stays down until you start it. "
+        "So no node can take over, and the drill fails.",
+        "restart",
+        "Let keepalived [restart the service](../systems/keepalived-options.md#restart-a-service-that-has-ended).",
+        {
+            "keepalived_instances": [{**_INSTANCE, "track_scripts": ["chk_nginx"]}],
+            "keepalived_scripts": [{"name": "chk_nginx", "service": "nginx.service"}],
+        },
+        repair=("systemctl", "start", "nginx.service"),
     ),
 )
 

@@ -20,6 +20,7 @@ from steadfast_examples import HERE, Example
 
 from .cells import SERVING, Cell
 from .hiccups import play_hiccup
+from .limits import find_limit
 from .load import choose_client, run_client
 from .records import Record, Step, Verification
 from .watch import watch_holders
@@ -50,6 +51,9 @@ def play_cell(example: Example, cell: Cell) -> Record:
         steps = list(map(summarize_run, runs))
         target = runs[0]["fault"]["target"] if runs else ""
         has_lasted = bool(steps) and not steps[0]["has_recovered"]
+        limit = None if cell.remedy else find_limit(cell)
+        if target and limit and limit.repair:
+            example.lab.execute(target, *limit.repair)
         verify_after = _wait_until_green(example, cell, _RECOVERY_S if code else 0)
     verify_during = None
     if has_lasted and verify_after["is_green"]:
@@ -136,8 +140,7 @@ def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
         "options": _build_options(example, cell),
         "from": ["others"] if fault.kind == "cut" and "peers" not in fault.options else [],
     }
-    ending = fault.end or _ENDS.get(fault.kind)
-    end = [{"title": "Its end", "fault": ending, "target": "last"}] if ending else []
+    end = [{"title": "Its end", "fault": _ENDS[fault.kind], "target": "last"}] if fault.kind in _ENDS else []
     variables = {
         "ha_system": fault.drilled_system or cell.system.name,
         "drill_confirm": True,
