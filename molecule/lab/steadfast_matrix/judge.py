@@ -25,8 +25,10 @@ _CAUSES = {
 
 def list_failures(cell: Cell, record: Record) -> list[str]:
     """Return why a cell does not hold. A cell under a limit may cost an outage or have two holders, but must say so."""
-    is_limited = not cell.remedy and find_limit(cell) is not None
-    failures = [] if is_limited else list_harm(record)
+    limit = None if cell.remedy else find_limit(cell)
+    failures = [] if limit else list_harm(record)
+    if limit and limit.repair:
+        failures += list_harm(_excuse_cluster_health(record))
     if cell.is_loaded and record["steps"]:
         failures += _check_load(cell, record)
     if cell.is_hiccup:
@@ -44,6 +46,16 @@ def list_failures(cell: Cell, record: Record) -> list[str]:
     if not record["verify_after"]["is_green"]:
         failures.append(f"verify is red after the heal: {record['verify_after']['message']}")
     return failures
+
+
+def _excuse_cluster_health(record: Record) -> Record:
+    """Return the record without the drill's finding that the cluster needs a repair. The budget still counts."""
+    steps = [step.copy() for step in record["steps"]]
+    for step in steps:
+        is_only_health = {reason.partition(":")[0] for reason in step["reasons"]} == {"cluster"}
+        if is_only_health and step["outage_ms"] <= (step["budget_ms"] or 0):
+            step["verdict"] = "pass"
+    return {**record, "steps": steps, "error": ""}
 
 
 def compute_outage_ms(cell: Cell, record: Record) -> int:

@@ -155,3 +155,12 @@ def test_a_cluster_is_shared_only_while_it_is_healthy(monkeypatch: pytest.Monkey
     shared.take(POWER)
     shared.take(LIMITED)
     assert built == [make_example(POWER), make_example(LIMITED)]
+
+
+def test_a_cell_that_needs_a_repair_still_has_to_keep_its_budget_and_one_holder() -> None:
+    cell = CELLS["service-kill/serving"]
+    step: Step = {**GOOD, "verdict": "fail", "reasons": ["cluster: no node can take over"]}
+    assert list_failures(cell, make_record(steps=[step], error="The reason is above.")) == []
+    assert list_failures(cell, make_record(steps=[{**step, "reasons": [*step["reasons"], "page: too long"]}]))
+    assert list_failures(cell, make_record(steps=[{**step, "outage_ms": 3900}]))
+    assert list_failures(cell, make_record(steps=[step], twice_ms={"192.0.2.10": 600}))
