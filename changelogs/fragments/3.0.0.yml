@@ -118,7 +118,7 @@ bugfixes:
   - keepalived - a new check could end the VIP while no standby ran that would have tried it first. That now needs the consent ``new-check-fails``.
   - >-
     keepalived - a run went on, and could end green, before keepalived had judged a new or changed check. A wrong script then ended the VIP.
-    Each node now waits as long as that check needs to fail.
+    Each node now waits as long as that check needs to fail, also if an interrupted run has loaded it.
   - keepalived - a backup counted as ready for some seconds although its health check had never passed.
   - keepalived - the daemon is restarted if an interrupted run has repaired a unit that was edited by hand.
   - keepalived - the message about a failed notify script says what to do if it only logs.
@@ -302,6 +302,9 @@ known_issues:
   - >-
     keepalived - a wrong check for all real servers of LVS reaches the master, too, and the run fails only at its end. The result on a backup proves
     nothing, because it may lack the address from which the master asks. Change the check of one real server first.
+  - >-
+    keepalived - a new check that fails only on the holder of a VIP moves that VIP back and forth, and the run fails. No backup can show that, and the role
+    cannot tell it from a service that fails at the VIP. Correct the check, and run again.
   - >-
     keepalived - a failed notify script of the master counts as an outage, also if it only logs. The role cannot know what it is for. Let such a script end
     with 0.

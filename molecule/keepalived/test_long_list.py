@@ -64,6 +64,10 @@ def test_a_wrong_check_stops_the_run_before_the_master(cluster: Cluster) -> None
     cluster.play("wrong_check.yml")
 
 
+def test_a_wrong_check_also_stops_the_run_after_an_interrupted_one(cluster: Cluster) -> None:
+    cluster.play("interrupted_check.yml")
+
+
 def test_a_run_fails_if_vrrp_works_but_clients_get_no_answer(cluster: Cluster) -> None:
     cluster.play("clients.yml")
 

@@ -5,6 +5,9 @@
 - name: Check the lock
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
+- name: Begin the trial of new checks
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/begin_trial.yml"
+
 - name: Reload on all nodes at the same moment
   ansible.builtin.include_tasks: synchronized_reload.yml
   when: __keepalived_node.action == 'reload'

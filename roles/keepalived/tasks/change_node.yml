@@ -2,6 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+- name: Begin the trial of new checks
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/begin_trial.yml"
+
 - name: Write the configuration
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 

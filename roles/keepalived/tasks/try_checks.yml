@@ -7,3 +7,10 @@
   ansible.builtin.wait_for:
     timeout: "{{ __keepalived_node.trial_s }}"
   when: __keepalived_node.trial_s > 0
+
+- name: Record that keepalived has judged the new checks
+  steadfast.ha.node_files:
+    files:
+      - {path: ["{{ __keepalived_config.trial_file }}"], state: absent}
+  diff: false
+  when: __keepalived_node.trial_s > 0

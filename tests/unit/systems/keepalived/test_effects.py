@@ -271,11 +271,17 @@ def test_a_node_that_was_stopped_by_hand_gets_only_its_files(group: ServingGroup
     assert f"n2: {STOP}" in str(group.warnings)
     group.change(priority_step=5)
     assert group.describe_plan() == "n1 reload: nothing; n2 write: nothing"
-    assert list_turn_tasks("keepalived", group.plan())[-1] == ["write", "load", "try_checks"]
+    assert list_turn_tasks("keepalived", group.plan())[-1] == ["begin_trial", "write", "load", "try_checks"]
     group.change(unit_extra="Nice=1")
     assert "no other node is ready to take over" in group.describe_plan()
     group.stop("n1", STOP)
     assert [finding.stake for finding in judge_states(KEEPALIVED, group.states).errors] == ["service"] * 2
+
+
+def test_a_run_finishes_the_trial_that_an_interrupted_one_has_begun(group: ServingGroup) -> None:
+    group.files[group.installed["n2"]["trial_file"]] = "12 s"
+    assert group.describe_plan() == "n2 reload: nothing; n1 reload: nothing"
+    assert group._validate("n2", group.installed["n2"])["trial_s"] == 12
 
 
 @pytest.mark.parametrize("preempts", [False, True])
