@@ -1060,7 +1060,8 @@ releases:
         to the master when it was repeated, so that the VIP ended. It is now refused.
       - keepalived - a run went on, and could end green, before keepalived had judged
         a new or changed check. A wrong script then ended the VIP. Each node now waits
-        as long as that check needs to fail.
+        as long as that check needs to fail, also if an interrupted run has loaded
+        it.
       - keepalived - plan and check-up read single quotes and escapes in the line
         of a script as keepalived does.
       - keepalived - the daemon is restarted if an interrupted run has repaired a
@@ -1157,6 +1158,10 @@ releases:
         A backup is silent in VRRP, so a stopped one looks the same. The VIP returns
         when the check passes. Drain a peer instead of stopping it. A check in ``keepalived_scripts``
         without a weight always gives it up.
+      - keepalived - a new check that fails only on the holder of a VIP moves that
+        VIP back and forth, and the run fails. No backup can show that, and the role
+        cannot tell it from a service that fails at the VIP. Correct the check, and
+        run again.
       - keepalived - a wrong check for all real servers of LVS reaches the master,
         too, and the run fails only at its end. The result on a backup proves nothing,
         because it may lack the address from which the master asks. Change the check

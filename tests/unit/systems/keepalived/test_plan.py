@@ -176,6 +176,30 @@ def test_a_check_that_has_stopped_a_run_does_not_reach_the_master_in_the_next(
     assert group.list_steps()[-1] == ("n1", "reload")
 
 
+def test_an_interrupted_correction_of_a_check_is_tried_on_the_backup_again() -> None:
+    """The backup has the file with the right check, and is in state fault by the wrong one that it still runs."""
+    group = Group(2).start()
+    group.set_variables(instances=[{**WEB, "track_scripts": ["a"]}], scripts=[{"name": "a", "command": "/bin/true"}])
+    group.run_file("n2", group.render("n2"))
+    group.states["n2"]["instances"]["web"]["state"] = "fault"
+    group.states["n2"]["problems"] = ["web is in state fault"]
+    group.validations["n2"] = {"action": "reload", "reasons": ["it has not loaded its file"], "trial_s": 4}
+    assert group.list_steps() == [("n2", "reload"), ("n1", "reload")]
+    # If all nodes load at once, the backup has no turn of its own.
+    group.validations["n1"] = {"synchronized_changes": ["web changes advert_int"]}
+    assert group.get_error().endswith("ha_accept=new-check-fails:web")
+
+
+@pytest.mark.parametrize("weight", [-50, 0, 50])
+def test_the_plan_says_that_a_new_check_with_a_weight_may_move_the_vip(weight: int) -> None:
+    instances = [{**WEB, "track_scripts": ["a"], "preempt": True}]
+    group = Group(2)
+    group.set_variables(instances=instances, scripts=[{"name": "a", "command": "/bin/false", "weight": weight}])
+    group.start()
+    group.variables["scripts"] = [{"name": "a", "command": "/bin/true", "weight": weight}]
+    assert ("web may move and come back" in group.plan().steps[-1].clients) == bool(weight)
+
+
 @pytest.mark.parametrize("state", [{"is_in_maintenance": True}, {"pid": 0}], ids=["drained", "down"])
 def test_a_new_check_needs_a_consent_if_no_standby_can_try_it(state: dict[str, Any]) -> None:
     group = Group(2).start()

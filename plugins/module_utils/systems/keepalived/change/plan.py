@@ -81,14 +81,14 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
         interruptions = [replace(finding, remedy=f"{finding.remedy}. {_KEEP_VALUES}") for finding in interruptions]
     former_members, findings = _find_former_members(cluster)
     findings += [*check_understood(cluster), *new_addresses, *interruptions, *_check_endings(cluster)]
-    findings += _check_new_checks(cluster)
-    if errors := [*_check_foreign_files(cluster), *_check_drained(cluster)]:
-        raise RefusalError(findings, cluster.request.acceptance, errors)
     is_synchronized = any(validation["synchronized_changes"] for validation in validations.values())
     is_new = not any(state["pid"] for state in cluster.states.values())
     is_all_at_once = is_new or is_synchronized or any(_is_for_all_nodes(finding) for finding in interruptions)
     actions = {host: validation["action"] for host, validation in validations.items()}
     order = vips.order_nodes(cluster.members, actions, _get_held_instances(cluster))
+    findings += _check_new_checks(cluster, [] if is_all_at_once else order)
+    if errors := [*_check_foreign_files(cluster), *_check_drained(cluster)]:
+        raise RefusalError(findings, cluster.request.acceptance, errors)
     packages = {
         host: cluster.configs[host]["packages"] + entry["check_packages"] for host, entry in validations.items()
     }
@@ -204,17 +204,22 @@ def _check_endings(cluster: KeepalivedCluster) -> list[Finding]:
     ]
 
 
-def _check_new_checks(cluster: KeepalivedCluster) -> Iterator[Finding]:
-    """Refuse to give the last master a check that no peer can try, or with which one has failed in an earlier run."""
+def _check_new_checks(cluster: KeepalivedCluster, turns: Sequence[str]) -> Iterator[Finding]:
+    """Refuse to give the last master a check that no peer can try, or with which one has failed in an earlier run.
+
+    A peer with an earlier turn may not have loaded its file yet. If it still fails in that turn, the run stops there.
+    """
     working = {host for host, state in cluster.states.items() if state["pid"] and not state["is_in_maintenance"]}
     for host, validation in cluster.validations.items():
         if set(list_ready_nodes(cluster.states)) - {host}:
             continue
+        earlier = turns[: turns.index(host)] if host in turns else []
+        peers = [peer for peer in cluster.states if peer not in earlier]
         for name in sorted(set(_list_remaining_instances(cluster, host)).intersection(validation["newly_checked"])):
             if not working - {host}:
                 text = f"{name} gets a new check, and no standby can try it first. If it fails, no node has the VIP"
                 yield NEW_CHECK_FAILS.refuse("", text, "Bring a standby back, or try the check by hand", subject=name)
-            elif failed := [peer for peer in cluster.states if _fails_with_new_checks(cluster, peer, name)]:
+            elif failed := [peer for peer in peers if _fails_with_new_checks(cluster, peer, name)]:
                 text = f"{name} is in state fault on {', '.join(failed)} with the new checks, and would end on {host}"
                 yield NEW_CHECK_FAILS.refuse("", text, "Correct the check, or repair its service first", subject=name)
 
@@ -402,6 +407,9 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
     elif validation["action"] == "start" and (taken := _list_instances_taken_at_start(cluster, host)):
         effects.append(f"{', '.join(taken)} moves")
     if checked := [name for name in remaining_instances if name in validation["newly_checked"]]:
+        weighted = {check["instance"] for check in validation["weighted_checks"]}
+        if overtakable := [name for name in checked if name in weighted and len(cluster.states) > 1]:
+            effects.append(f"{', '.join(overtakable)} may move and come back, because a check has a weight")
         # A node that is ready has passed the new check in its turn, which comes first.
         has_standby = set(list_ready_nodes(cluster.states)) - {host} and not is_all_at_once
         effects.append(f"{', '.join(checked)} {'moves' if has_standby else 'ends'} if its new check fails")

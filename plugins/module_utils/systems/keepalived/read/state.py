@@ -24,6 +24,7 @@ from ....host.selinux import has_selinux
 from ....host.service_config import TEST_COMMANDS
 from ....host.start_programs import read_start_programs
 from ..config.checks import (
+    TRIAL_FILE,
     compute_delays,
     find_maintenance_file,
     list_checked_names,
@@ -212,6 +213,8 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
 
 def _add_checks(state: State, document: Document) -> None:
     """Ask the daemon which checks it runs, and which of them fail."""
+    if os.path.exists(TRIAL_FILE):
+        state["not_checked"].append("a run has not seen the result of its new checks. Run the playbook again")
     scripts = None
     if any(list_tracked_calls(document, name) for name in state["instances"]):
         scripts = request_scripts(state["pid"], _DUMP_TIMEOUT_S)
