@@ -18,3 +18,19 @@
     - name: Set up Redis
       ansible.builtin.include_role:
         name: steadfast.ha.redis_cluster
+
+# The roles let a play go on if a service was down before them. Verify does not. It needs all members of a cluster.
+- name: Verify each cluster that is wholly in the play
+  hosts: lb:cache
+  tasks:
+    - name: Verify the VIPs
+      ansible.builtin.include_role:
+        name: steadfast.ha.keepalived
+        tasks_from: verify
+      when: inventory_hostname in groups.lb and groups[keepalived_group] is subset(ansible_play_hosts_all)
+
+    - name: Verify the cache
+      ansible.builtin.include_role:
+        name: steadfast.ha.redis_cluster
+        tasks_from: verify
+      when: inventory_hostname in groups.cache and groups.cache is subset(ansible_play_hosts_all)

@@ -30,7 +30,7 @@
           playbook: heartbeat
           with: {<<: *running, heartbeat_deadtime: "6"}
           prints: node2 write nothing.*node2. heartbeat.service was stopped by hand and stays stopped
-        - {name: Verify without that node, playbook: heartbeat_verify, with: *running, prints: no node can take over if node1 fails}
+        - {name: Verify without that node, playbook: heartbeat_verify, with: *running, fails: true, prints: no node can take over if node1 fails}
         - name: Check that the node has the new file and is still stopped, then start it
           at: node2
           shell: |

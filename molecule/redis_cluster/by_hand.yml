@@ -18,7 +18,7 @@
             systemctl disable --now "steadfast-redis@$port"
             echo "$port" > /run/scenario-port
         - {name: Change a setting, playbook: redis_cluster, with: {redis_cluster_config: {lfu-log-factor: 30}}}
-        - {name: Verify without the replica, playbook: redis_cluster_verify}
+        - {name: Verify without the replica, playbook: redis_cluster_verify, fails: true, prints: no replica in sync}
         - name: Check that the replica has the new file and is still stopped
           at: node3
           shell: |

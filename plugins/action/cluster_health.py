@@ -50,7 +50,10 @@ class ActionModule(StepAction):
         except ValidationError as error:
             message = format_list("The health of the cluster could not be checked.", error.messages)
             return {"verdict": "unhealthy", "msg": message}
-        verdict = verify_cluster(self.system, cluster, clients, is_strict=self.is_verifying)
+        is_maintaining = "__maintain_stage" in self.task_vars
+        verdict = verify_cluster(
+            self.system, cluster, clients, is_strict=self.is_verifying, is_maintaining=is_maintaining
+        )
         if verdict.errors:
             return self._report_errors(cluster, verdict)
         is_waived = clients is not None and clients.declared == []

@@ -57,7 +57,9 @@ def test_a_drain_outlasts_a_power_loss_and_the_main_playbook(example: UserExampl
         run_verb(example, "drain", ha_node="db1")
         example.lab.power_off("db1")
         example.lab.power_on("db1")
-        assert "redis_cluster_undrain" in run_verb(example, "verify")
+        code, output = example.run_playbook("steadfast.ha.redis_cluster_verify")
+        assert code
+        assert "redis_cluster_undrain" in output
         assert not has_changed(run_verb(example, ""))
         assert ask(example, "db1", "cluster nodes").count("myself,slave,nofailover") == 2
         run_verb(example, "undrain", ha_node="db1")

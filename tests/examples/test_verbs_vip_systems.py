@@ -61,6 +61,8 @@ def test_a_drain_outlives_a_reboot(example: UserExample) -> None:
             assert node not in list_holders(example)
             time.sleep(0.2)
         assert not has_changed(run_verb(example, "drain", ha_node=node))
+        code, output = example.run_playbook(f"steadfast.ha.{example.system}_verify")
+        assert bool(code) == (len(example.nodes) == 2), output
         assert not has_changed(run_verb(example, ""))
         assert has_changed(run_verb(example, "undrain", ha_node=node))
 

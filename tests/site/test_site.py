@@ -148,6 +148,31 @@ def test_the_handler_of_the_own_role_repairs_a_502(site: Site, serial: str) -> N
     assert site.fetch("lb_shop").startswith("200")
 
 
+def test_the_site_fails_after_it_has_ended_the_service(site: Site) -> None:
+    template = site.directory / "roles" / "web" / "templates" / "site.conf.j2"
+    sound = template.read_text()
+    template.write_text(sound.replace("return 200", "return 502"))
+    code, output = site.run_playbook("site.yml", "--limit", "lb_shop,api1")
+    template.write_text(sound)
+    site.check_playbook("site.yml", "--limit", "lb_shop,api1")
+    assert code
+    assert "tasks_from: verify" in " ".join(output.split())
+    assert re.findall(r"(?m)^(\S+) +: .* failed=1", output) == list(SHOP)
+
+
+def test_verify_fails_for_a_stopped_standby_and_a_run_does_not(site: Site) -> None:
+    standby = next(node for node in API if site.fetch("lb_api") != f"200 {node}")
+    site.shell(standby, "systemctl stop keepalived")
+    verify = ("steadfast.ha.keepalived_verify", "--limit", "lb_api")
+    code, output = site.run_playbook(*verify)
+    site.check_playbook(*verify, "-e", "ha_accept=no-standby")
+    site.check_playbook("steadfast.ha.keepalived", "--limit", "lb_api")
+    site.shell(standby, "systemctl start keepalived")
+    assert code
+    assert "no-standby" in output
+    site.check_playbook(*verify)
+
+
 @pytest.mark.parametrize("has_cache", [True, False])
 def test_the_commands_of_the_page_work_with_a_fact_in_a_variable(site: Site, has_cache: bool) -> None:
     commands = re.findall(r"(?m)^\$ ansible-playbook (steadfast.*)", PAGE)

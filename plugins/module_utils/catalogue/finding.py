@@ -75,7 +75,8 @@ class Finding:
     values: Sequence[Value] = ()
     #: a shell command that corrects it, or shows the cause. It runs on ``host``.
     command: str = ""
-    #: whether an operator has asked for it: by a drain, a stop by hand, or ``SYSTEM_absent_members``
+    #: whether an operator has asked for it: by a drain, a stop by hand, or ``SYSTEM_absent_members``.
+    #: A run then only warns. Verify still fails, unless ``critical_hosts`` is empty.
     is_intended: bool = False
     #: Whether it is about a program or file that is missing. A plan only warns while the run may still bring it.
     may_come: bool = False

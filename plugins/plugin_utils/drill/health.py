@@ -62,7 +62,7 @@ def _assess_states(system: AnySystem, query: DrillQuery[Any], acceptance: Accept
     problems = [f"{node}: {problem}" for node, state in query.states.items() for problem in state["problems"]]
     if not is_whole:
         return Assessment(node_problems=problems)
-    # verify only warns of a daemon that was stopped by hand, but its node reports a problem. A drill needs them all.
+    # A run only warns of a daemon that was stopped by hand, but its node reports a problem. A drill needs them all.
     facts = collect_facts(system, query.states)
     results = apply_rules(system.rules, facts)
     # It does not read the part files. Some settings are known without it, such as those of corosync.conf.

@@ -18,7 +18,8 @@ STOPS_ON_ALL_HOSTS = "The run stops on all hosts."
 NOTHING_CHANGED = "No configuration was changed on any node of this cluster by this role."
 CHECK_MODE_OUTCOME = "Nothing was changed. To carry out this plan, run without --check."
 INHERITED_OUTAGE = (
-    "The cluster is not healthy, and was not before this role. The play goes on, so that it can repair that."
+    "The cluster is not healthy, and was not before this role. The play goes on, so that it can repair that. "
+    "To fail if it does not, include the role with 'tasks_from: verify' at the end of your playbook."
 )
 _WIDTH = 80
 _WARNING_PREFIX = "[WARNING]:"

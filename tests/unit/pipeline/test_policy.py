@@ -93,6 +93,23 @@ def test_verify_fails_on_a_high_finding_about_service_or_failover(fields: Any, f
     assert (len(verdict.errors), len(verdict.warnings)) == (fails, not fails)
 
 
+@pytest.mark.parametrize(
+    ("fields", "fails"),
+    [
+        ({}, True),
+        ({"critical_hosts": ["n2"]}, True),
+        ({"critical_hosts": ()}, False),
+        ({"critical_hosts": (), "stake": "service"}, True),
+        ({"level": "medium"}, False),
+    ],
+)
+def test_only_verify_fails_for_a_drain_or_a_stop_that_leaves_no_reserve(fields: Any, fails: bool) -> None:
+    results = build_results(build_finding(is_intended=True, **fields))
+    assert bool(judge_health(results, Acceptance(), allows_intended=False).errors) == fails
+    assert not judge_health(results, Acceptance(["open-port"]), allows_intended=False).errors
+    assert not judge_health(results, Acceptance()).errors
+
+
 def test_verify_warns_of_risks_and_notes_the_rest_with_its_reason() -> None:
     results = build_results(build_finding("a", "", level="advice"), build_finding("b", "", level="medium"))
     results.not_checked = [

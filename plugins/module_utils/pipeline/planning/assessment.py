@@ -88,15 +88,27 @@ def list_absent(cluster: AnyCluster) -> list[str]:
     return [host for host in cluster.members if host not in cluster.states]
 
 
-def verify_cluster(system: AnySystem, cluster: AnyCluster, clients: Optional[Clients], *, is_strict: bool) -> Verdict:
-    """Judge a running cluster. ``is_strict``: also compare it with its variables, as no run has just applied them."""
+def verify_cluster(
+    system: AnySystem,
+    cluster: AnyCluster,
+    clients: Optional[Clients],
+    *,
+    is_strict: bool,
+    is_maintaining: bool = False,
+) -> Verdict:
+    """Judge a running cluster.
+
+    ``is_strict`` is for verify. It also compares the cluster with its variables, as no run has just applied them, and
+    fails for a standby that was drained or stopped. ``is_maintaining`` allows such a standby: maintain drains each node.
+    """
     missing = None
     if is_strict and system.list_missing:
         running = {host: state for host, state in cluster.states.items() if state["running"]}
         missing = {host: system.list_missing(cluster.params[host], state) for host, state in running.items()}
     facts = collect_facts(system, cluster.states, absent=list_absent(cluster), clients=clients, missing=missing)
     facts = replace(facts, is_end_of_run=not is_strict)
-    verdict = judge_health(apply_rules(system.rules, facts), cluster.request.acceptance)
+    results = apply_rules(system.rules, facts)
+    verdict = judge_health(results, cluster.request.acceptance, allows_intended=is_maintaining or not is_strict)
     return fit_remedies(system, verdict, cluster.variables)
 
 

@@ -37,13 +37,17 @@ def judge_plan(planned: Results, running: Results, gates: Sequence[Finding], acc
     return verdict
 
 
-def judge_health(results: Results, acceptance: Acceptance) -> Verdict:
-    """Fail if clients are not served, now or after one loss. Warn of the rest, and of what was asked for."""
+def judge_health(results: Results, acceptance: Acceptance, *, allows_intended: bool = True) -> Verdict:
+    """Fail if clients are not served, now or after one loss. Warn of the rest.
+
+    ``allows_intended``: only warn of what a drain or a stop by hand causes. A run has to go on then, but verify does
+    not. A limit that the inventory declares has the level medium, so it is a warning in both.
+    """
     verdict = Verdict(not_checked=list(results.not_checked))
     for finding in results.findings:
         if acceptance.names_rule(finding):
             verdict.accepted.append(finding)
-        elif finding.is_outage and not finding.is_intended:
+        elif _is_unhealthy(finding, allows_intended):
             verdict.errors.append(finding)
         else:
             verdict.warnings.append(finding)
@@ -77,6 +81,15 @@ def list_notes(verdict: Verdict) -> list[str]:
     gaps = format_not_checked(gap for gap in verdict.not_checked if not gap.hides_service)
     accepted = format_findings(replace(finding, remedy="", command="") for finding in verdict.accepted)
     return [*advice, *gaps, *(f"Accepted by ha_accept: {message}" for message in accepted)]
+
+
+def _is_unhealthy(finding: Finding, allows_intended: bool) -> bool:
+    if not finding.is_intended:
+        return finding.is_outage
+    if allows_intended or not finding.is_outage:
+        return False
+    # An operator may set a member aside while the others would still survive a loss.
+    return finding.is_outage_now or finding.critical_hosts is None or bool(finding.critical_hosts)
 
 
 def _is_refused(finding: Finding, is_new: bool) -> bool:
