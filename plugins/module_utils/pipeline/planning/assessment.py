@@ -99,7 +99,7 @@ def verify_cluster(
     """Judge a running cluster.
 
     ``is_strict`` is for verify. It also compares the cluster with its variables, as no run has just applied them, and
-    fails for a standby that was drained or stopped. ``is_maintaining`` allows such a standby: maintain drains each node.
+    fails for a standby that was drained or stopped. ``is_maintaining`` allows that: maintain drains each node.
     """
     missing = None
     if is_strict and system.list_missing:
