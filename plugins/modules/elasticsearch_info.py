@@ -51,7 +51,7 @@ options:
     description: Used if the node refuses O(password).
     type: str
   repository:
-    description: If given, the elected master returns RV(snapshots). Empty for the only repository.
+    description: If given, the elected master returns RV(contents). Empty for the only repository.
     type: str
 """
 
@@ -76,7 +76,10 @@ voting: {description: Nodes whose votes count. A missing one has its id., type: 
 status: {description: Colour of the cluster., type: str, returned: always}
 only_copies: {description: Node to the indices that are incomplete without it., type: dict, returned: always}
 copies: {description: Index to its number of active copies., type: dict, returned: always}
-snapshots: {description: Each repository. The one in O(repository) has its snapshots., type: dict, returned: always}
+contents:
+  description: The C(indices), and under C(snapshots) each repository. The one in O(repository) has its snapshots.
+  type: dict
+  returned: with O(repository), on the elected master
 unassigned:
   description: Shards that lack a copy. C(kind) is V(moving), V(no place), V(blocked), V(version) or V(stuck).
   type: list
@@ -107,7 +110,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
     list_members,
     list_served,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.repositories import read_snapshots
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.repositories import read_contents
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.state import read_state
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.rules import node as health
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import State
@@ -154,7 +157,7 @@ def main() -> None:
             raise ValidationError(*state["problems"])
         state["has_former_password"] = node.password != (module.params["password"] or "")
         if module.params["repository"] is not None and list_served(state):
-            state["snapshots"] = read_snapshots(node.client, module.params["repository"])
+            state["contents"] = read_contents(node.client, module.params["repository"])
         state["is_leaving"] = module.params["expect"] == "nothing"
         add_parts(state, Host.for_module(module.run_command, module.params["salt"]), parts, list_members(state))
         return state

@@ -11,7 +11,7 @@ module: elasticsearch_snapshot
 short_description: Take a snapshot of a cluster, or prove that one can be restored
 version_added: 0.1.0
 description:
-  - V(taken) takes a snapshot and waits until it is complete.
+  - V(taken) takes a snapshot, with the global state of the cluster, and waits until it is complete.
   - V(restored) restores O(indices) from the snapshot O(name). They must be closed, or not exist.
   - V(proven) restores one beside the live indices, under other names and without copies, counts its documents, and
     removes them again. It needs as much disk as the indices without their copies take.
@@ -38,10 +38,10 @@ options:
     type: str
     default: ""
   indices:
-    description: Patterns of the indices to include. By default all but those of the system.
+    description: Patterns of the indices and data streams. Those of the system are left out.
     type: list
     elements: str
-    default: ["*", "-.*"]
+    default: ["*"]
   check_disks:
     description: Whether to refuse shards that do not fit below the disk watermarks.
     type: bool
@@ -76,19 +76,29 @@ seconds:
   type: float
   returned: always
   sample: 12.4
+left_out:
+  description: The indices and data streams that the snapshot does not have.
+  type: list
+  elements: str
+  returned: with O(state=taken), but not in check mode
+  sample: [.security-7]
 documents:
-  description: Index to how many documents came back, and how many the live index has; null where there is none.
+  description: Index or data stream to how many documents came back, and how many it has now; null if that is unknown.
   type: dict
   returned: with O(state=proven)
   sample: {logs-1: {restored: 4711, living: 4800}}
 """
 
 import time
-from typing import Optional, TypedDict
+from typing import TypedDict
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.room import require_room
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.api import Client
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.config.selection import (
+    PREFIX,
+    select_saved,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.api import Client, format_path
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import (
     LOGIN,
     run_on_node,
@@ -96,17 +106,11 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import Node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.repositories import (
     choose_snapshot,
+    read_indices,
+    read_snapshots,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.verbs.snapshots import (
-    PREFIX,
-    build_restore_request,
-    build_snapshot_request,
-    check_document_counts,
-    count_documents,
-    list_failures,
-    list_restored_copies,
-    remove_restored_indices,
-)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import Snapshot
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.verbs import snapshots
 
 
 class SnapshotResult(TypedDict, total=False):
@@ -117,90 +121,66 @@ class SnapshotResult(TypedDict, total=False):
     snapshot: str
     seconds: float
     age_seconds: int
-    documents: dict[str, dict[str, Optional[int]]]
+    documents: snapshots.Documents
+    left_out: list[str]
 
 
 def take_snapshot(module: NodeModule, client: Client) -> SnapshotResult:
-    """Take a snapshot. Fails the module if it is not complete."""
+    """Take a snapshot. Raises ValidationError if it is not complete."""
     params = module.params
     name = params["name"] or time.strftime("steadfast-%Y%m%dt%H%M%Sz", time.gmtime()).lower()
     if module.check_mode:
-        return {"changed": True, "snapshot": name, "seconds": 0.0}
-    started_at = time.monotonic()
-    path = f"/_snapshot/{params['repository']}/{name}"
-    wait = {"wait_for_completion": "true"}
-    response = client.call("PUT", path, build_snapshot_request(params["indices"]), wait, extra_timeout_s=params["wait"])
-    problems = list_failures(response)
-    if problems:
-        module.fail_json(msg=f"snapshot {name} is incomplete: {'; '.join(problems)}", snapshot=name)
-    return {"changed": True, "snapshot": name, "seconds": round(time.monotonic() - started_at, 1)}
+        return {"changed": True, "snapshot": name}
+    indices = read_indices(client)
+    snapshot = snapshots.take_snapshot(client, params["repository"], name, params["indices"], params["wait"])
+    left_out = {index["stream"] or key for key, index in indices.items() if key not in snapshot["indices"]}
+    return {"changed": True, "snapshot": name, "left_out": sorted(left_out)}
 
 
-def check_disks(module: NodeModule, client: Client, name: str, prefix: str) -> None:
-    """Raise ValidationError unless the primaries of a snapshot have room."""
-    params = module.params
-    if params["check_disks"]:
-        snapshot = f"{params['repository']}/{name}"
-        require_room(client, list_restored_copies(client, snapshot, params["indices"], prefix, params["wait"]))
+def find_snapshot(client: Client, repository: str, name: str) -> tuple[Snapshot, str]:
+    """Return the named or the newest complete snapshot, and its path in the API. Raises ValidationError."""
+    rows = read_snapshots(client, repository)
+    if snapshot := choose_snapshot(rows, name):
+        return snapshot, format_path("_snapshot", repository, snapshot["snapshot"])
+    available = ", ".join(f"{row['snapshot']} ({row['state']})" for row in rows) or "none"
+    raise ValidationError(f"no complete snapshot in {repository}; wanted: {name or 'any'}, available: {available}")
 
 
 def restore_snapshot(module: NodeModule, client: Client) -> SnapshotResult:
-    """Restore indices under their own names. Fails the module if a shard is not restored."""
+    """Restore indices and data streams under their own names. Raises ValidationError if a shard is not restored."""
     params = module.params
-    started_at = time.monotonic()
     if not params["name"]:
-        module.fail_json(msg="name: give the snapshot to restore")
-    check_disks(module, client, params["name"], "")
+        raise ValidationError("name: give the snapshot to restore")
+    snapshot, path = find_snapshot(client, params["repository"], params["name"])
+    indices = select_saved(snapshot, read_indices(client), params["indices"])
+    if not indices:
+        raise ValidationError(f"snapshot {params['name']} has no index that the option indices matches")
+    if params["check_disks"]:
+        snapshots.check_room(client, path, indices, "", params["wait"])
     if not module.check_mode:
-        path = f"/_snapshot/{params['repository']}/{params['name']}/_restore"
-        wait = {"wait_for_completion": "true"}
-        response = client.call("POST", path, build_snapshot_request(params["indices"]), wait, params["wait"])
-        if problems := list_failures(response):
-            module.fail_json(msg=f"snapshot {params['name']} was restored only in part: {'; '.join(problems)}")
-    return {"changed": True, "snapshot": params["name"], "seconds": round(time.monotonic() - started_at, 1)}
+        snapshots.restore_snapshot(client, path, snapshot, indices, params["wait"])
+    return {"changed": True, "snapshot": params["name"]}
 
 
 def check_restore(module: NodeModule, client: Client) -> SnapshotResult:
     """Restore a snapshot beside the live indices, count its documents, and remove it. Fails the module on a loss."""
     params = module.params
-    repository = params["repository"]
-    rows = client.call("GET", f"/_snapshot/{repository}/_all", extra_timeout_s=60)["snapshots"]
-    snapshot = choose_snapshot(rows, params["name"])
-    if snapshot is None:
-        requested_name = params["name"] or "any"
-        available = ", ".join(f"{row['snapshot']} ({row['state']})" for row in rows) or "none"
-        module.fail_json(msg=f"no complete snapshot in {repository}; wanted: {requested_name}, available: {available}")
-        raise AssertionError("fail_json does not return")
-    name = str(snapshot["snapshot"])
+    snapshot, path = find_snapshot(client, params["repository"], params["name"])
     result: SnapshotResult = {
-        "snapshot": name,
-        "age_seconds": int(time.time() - int(snapshot.get("start_time_in_millis") or 0) / 1000),
+        "snapshot": snapshot["snapshot"],
+        "age_seconds": int(time.time() - snapshot["start_time_in_millis"] / 1000),
+        "documents": {},
     }
     if module.check_mode:
-        return {"changed": False, "seconds": 0.0, "documents": {}, **result}
-    remove_restored_indices(client)
-    check_disks(module, client, name, PREFIX)
-    started_at = time.monotonic()
-    path = f"/_snapshot/{repository}/{name}/_restore"
-    wait = {"wait_for_completion": "true"}
-    try:
-        response = client.call(
-            "POST", path, build_restore_request(params["indices"], PREFIX), wait, extra_timeout_s=params["wait"]
-        )
-        names = [str(index).removeprefix(PREFIX) for index in (response.get("snapshot") or {}).get("indices") or []]
-        documents = {
-            index: {"restored": count_documents(client, PREFIX + index), "living": count_documents(client, index)}
-            for index in names
-        }
-        problems = list_failures(response) + check_document_counts(documents)
-    finally:
-        remove_restored_indices(client)
-    result.update({"documents": documents, "seconds": round(time.monotonic() - started_at, 1)})
-    if not names:
-        problems.append("the snapshot contains no index. Check the option indices")
+        return result
+    snapshots.remove_restored_indices(client)
+    if params["check_disks"]:
+        indices = select_saved(snapshot, read_indices(client), params["indices"])
+        snapshots.check_room(client, path, indices, PREFIX, params["wait"])
+    result["documents"], problems = snapshots.prove_snapshot(client, path, snapshot, params["indices"], params["wait"])
     if problems:
-        module.fail_json(msg=f"snapshot {name} can't be restored: {'; '.join(problems)}", **result)
-    return {"changed": False, **result}
+        module.fail_json(msg=f"snapshot {snapshot['snapshot']} has failed the test: {'; '.join(problems)}", **result)
+    return result
 
 
 def main() -> None:
@@ -216,7 +196,7 @@ def main() -> None:
             "repository": {"type": "str", "required": True},
             "state": {"type": "str", "choices": list(actions), "required": True},
             "name": {"type": "str", "default": ""},
-            "indices": {"type": "list", "elements": "str", "default": ["*", "-.*"]},
+            "indices": {"type": "list", "elements": "str", "default": ["*"]},
             "check_disks": {"type": "bool", "default": True},
             "wait": {"type": "float", "default": 3600},
         },
@@ -225,7 +205,9 @@ def main() -> None:
 
     def run_action(node: Node) -> SnapshotResult:
         action, summary = actions[module.params["state"]]
+        started_at = time.monotonic()
         result = action(module, node.client)
+        result["seconds"] = round(time.monotonic() - started_at, 1)
         return {**result, "msg": f"Snapshot {result['snapshot']} {summary.format(**result)}"}
 
     run_on_node(module, run_action)

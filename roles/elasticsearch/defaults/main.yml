@@ -53,7 +53,7 @@ elasticsearch_snapshot_repositories: {}
 elasticsearch_snapshot_policies: {}
 
 # Snapshots, for backup, restore and restore_drill
-elasticsearch_snapshot_indices: ["*", "-.*"]
+elasticsearch_snapshot_indices: ["*"]
 elasticsearch_snapshot_timeout: 3600
 
 # Security

@@ -216,12 +216,14 @@ argument_specs:
       elasticsearch_snapshot_indices:
         type: list
         elements: str
-        default: ['*', '-.*']
-        description: Patterns of the indices that these are about. By default all but those of the system.
+        default: ['*']
+        description:
+          - Patterns of the indices and data streams for backup, restore and restore drill. A leading C(-) excludes.
+          - Hidden and closed indices match, too. Those of the system never do.
       elasticsearch_snapshot_timeout:
         type: int
         default: 3600
-        description: Seconds that these may take.
+        description: Seconds that a backup, a restore or a restore drill may take.
       elasticsearch_security_enabled:
         type: bool
         default: false

@@ -136,8 +136,34 @@ class Snapshot(TypedDict, total=False):
     start_time_in_millis: int
     indices: list[str]
     data_streams: list[str]
+    #: each has the ``indices`` of one part of the system
+    feature_states: list[dict[str, list[str]]]
+    include_global_state: bool
     shards: dict[str, int]
     failures: list[dict[str, str]]
+
+
+class LiveIndex(TypedDict):
+    """An index that the cluster has now."""
+
+    #: its data stream, or ''
+    stream: str
+    aliases: list[str]
+    is_system: bool
+    is_closed: bool
+    created_ms: int
+
+
+class Contents(TypedDict):
+    """What a backup or a restore has to know about the cluster."""
+
+    indices: dict[str, LiveIndex]
+    #: those of the index templates for data streams
+    stream_patterns: list[str]
+    #: repository -> its snapshots
+    snapshots: dict[str, list[Snapshot]]
+    #: why the snapshots cannot be read
+    error: str
 
 
 class Member(TypedDict):
@@ -262,8 +288,8 @@ class State(NodeState):
     trusted_cas: list[str]
     #: whether the login has worked only with the former password
     has_former_password: bool
-    #: repository -> its snapshots. Only read on the elected master, and only for a backup or a restore.
-    snapshots: dict[str, list[Snapshot]]
+    #: only read on the elected master, and only for a backup or a restore
+    contents: Optional[Contents]
     is_foreign: bool
     data: dict[str, Identity]
     #: the file that shows that the node has been in a cluster, or ''

@@ -92,8 +92,13 @@ def test_a_node_loses_its_shards_before_its_vote(server: FakeServer) -> None:
 
 def test_a_restore_drill_removes_only_what_drills_have_restored(server: FakeServer) -> None:
     prefix = snapshots.PREFIX
-    server.responses["/_cat/indices"] = [{"index": "logs"}, {"index": f"{prefix}old"}]
-    server.responses[f"/_data_stream/{prefix}*"] = {"data_streams": [{"name": f"{prefix}s"}]}
+    index = {"state": "open", "settings": {"index": {"creation_date": "1"}}}
+    backing = f".ds-{prefix}s-000001"
+    metadata = {
+        "indices": dict.fromkeys(("logs", f"{prefix}old", backing), index),
+        "data_stream": {"data_stream": {f"{prefix}s": {"indices": [{"index_name": backing}]}}},
+    }
+    server.responses["/_cluster/state/metadata"] = {"metadata": metadata}
     snapshots.remove_restored_indices(server.client)
     assert server.changes == [f"DELETE /_data_stream/{prefix}s", f"DELETE /{prefix}old"]
 

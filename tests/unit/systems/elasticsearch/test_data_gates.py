@@ -11,12 +11,14 @@ from unittest import mock
 import pytest
 from elasticsearch_world import FakeCluster
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch.change import allocation, room
+from module_utils.systems.elasticsearch.change import allocation
 from module_utils.systems.elasticsearch.config.settings import EXCLUDED
 from module_utils.systems.elasticsearch.rules.shards import BLOCKED, STUCK
-from module_utils.systems.elasticsearch.verbs.snapshots import list_restored_copies
+from module_utils.systems.elasticsearch.verbs.snapshots import check_room
 
 MARK = "cluster.routing.allocation.disk.watermark"
+
+LIVE = {"state": "close", "settings": {"index": {"creation_date": "1"}}}
 
 
 def make_client(holders: str, size: int, settings: dict[str, str]) -> Any:
@@ -32,6 +34,7 @@ def make_client(holders: str, size: int, settings: dict[str, str]) -> Any:
         "/_snapshot/r/s/_status": {
             "snapshots": [{"indices": dict.fromkeys(("logs", ".ds-a-000001", "b", ".c"), saved)}]
         },
+        "/_cluster/state/metadata": {"metadata": {"indices": {"logs": LIVE}}},
         "/_cluster/allocation/explain": {"can_move_to_other_node": "no"},
     }
     return mock.Mock(call=lambda _method, path, *_rest, **_options: answers[path])
@@ -58,9 +61,10 @@ def test_a_drain_needs_room_on_a_node_without_a_copy(holders: str, size: int, se
 
 def test_a_restore_needs_room_for_all_that_it_adds() -> None:
     client = make_client("a", 500, {})
-    room.require_room(client, list_restored_copies(client, "r/s", ["*", "-.*"], "", 1))
+    indices = ["logs", ".ds-a-000001", "b"]
+    check_room(client, "/_snapshot/r/s", indices, "", 1)
     with pytest.raises(ValidationError, match="no room"):
-        room.require_room(client, list_restored_copies(client, "r/s", ["*", "-.*"], "drill-", 1))
+        check_room(client, "/_snapshot/r/s", indices, "drill-", 1)
 
 
 def test_the_only_copy_may_stay_on_a_drained_node_with_consent_and_never_on_one_that_leaves() -> None:

@@ -53,14 +53,28 @@ def test_no_restart_costs_the_quorum() -> None:
         plan(cluster, "restart")
 
 
+def describe_contents(saved: list[str], streams: list[str], **live: dict[str, object]) -> dict[str, object]:
+    snapshot = {"snapshot": "s", "state": "SUCCESS", "start_time_in_millis": 5, "data_streams": streams}
+    index = {"stream": "", "aliases": [], "is_system": False, "is_closed": False, "created_ms": 1}
+    of_system = [{"indices": [".security-7"]}]
+    return {
+        "indices": {name: {**index, **changes} for name, changes in live.items()},
+        "snapshots": {"disk": [{**snapshot, "indices": saved, "feature_states": of_system}]},
+        "stream_patterns": ["*"],
+        "error": "",
+    }
+
+
 def test_a_restore_replaces_no_index_or_stream_in_use() -> None:
-    existing = ["open", "closed", ".ds-logs-2026.01.01-000002"]
-    snapshot = {"snapshot": "s", "state": "SUCCESS", "data_streams": ["logs", "events"]}
-    snapshots = {"disk": [{**snapshot, "indices": [*existing, "lost", ".security-7"]}]}
-    cluster = FakeCluster().update_states(
-        snapshots=snapshots, index_versions=dict.fromkeys(existing, 7), closed_indices=["closed"]
-    )
-    assert plan(cluster, "restore").details["indices"] == ["closed", "events", "lost"]
+    live: dict[str, dict[str, object]] = {
+        "open": {},
+        "closed": {"is_closed": True},
+        ".ds-logs-2026.01.01-000002": {"stream": "logs"},
+    }
+    expired = ["shrink-x1-.ds-logs-2025.01.01-000001"]
+    saved = [*live, *expired, ".ds-events-2026.01.01-000001", "lost", ".security-7", "steadfast-verify-1f"]
+    cluster = FakeCluster().update_states(contents=describe_contents(saved, ["logs", "events"], **live))
+    assert plan(cluster, "restore").details["indices"] == ["events", "lost", "closed"]
     assert "closed" in plan(cluster, "restore").consent
 
 
@@ -95,8 +109,7 @@ def test_nodes_of_two_neighbouring_stages_trust_each_other(tmp_path: Path) -> No
 @pytest.mark.parametrize("is_check_mode", [False, True])
 @pytest.mark.parametrize("verb", ["drain", "restore", "restore_drill", ""])
 def test_check_mode_says_that_it_has_not_checked_the_room(verb: str, is_check_mode: bool) -> None:
-    snapshots = {"disk": [{"snapshot": "s", "state": "SUCCESS", "data_streams": [], "indices": ["lost"]}]}
-    nodes = FakeCluster(leaving=[] if verb else ["es3"]).update_states(snapshots=snapshots, closed_indices=[])
+    nodes = FakeCluster(leaving=[] if verb else ["es3"]).update_states(contents=describe_contents(["lost"], []))
     cluster = dataclasses.replace(
         nodes.build_cluster(), request=Request(verb=verb, node="es2"), is_check_mode=is_check_mode
     )
@@ -109,8 +122,7 @@ def test_check_mode_says_that_it_has_not_checked_the_room(verb: str, is_check_mo
     [("drain", SET_STATE), ("undrain", SET_STATE), ("backup", "snapshot"), ("restore_drill", "snapshot")],
 )
 def test_each_verb_runs_its_own_tasks(verb: str, task: str) -> None:
-    snapshot = {"snapshot": "s", "state": "SUCCESS", "data_streams": [], "indices": ["logs"]}
-    cluster = FakeCluster().update_states(snapshots={"disk": [snapshot]})
+    cluster = FakeCluster().update_states(contents=describe_contents(["logs"], []))
     assert list_tasks("elasticsearch", plan(cluster, verb, node="es2"), verb) == [task]
 
 

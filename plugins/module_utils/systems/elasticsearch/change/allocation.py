@@ -9,6 +9,7 @@ import time
 from collections.abc import Mapping, Sequence
 
 from ....pipeline.errors import ValidationError
+from ..config.schema import to_list
 from ..config.settings import ALLOCATION, EXCLUDED, LIMIT
 from ..read.api import ApiError, Client
 from ..read.view import read_settings
@@ -31,7 +32,7 @@ def _set_cluster_setting(client: Client, key: str, value: str) -> bool:
 
 def _read_excluded_nodes(client: Client) -> set[str]:
     """Return the names of the nodes that are excluded from shard allocation."""
-    return set(read_settings(client).get(EXCLUDED, "").split(",")) - {""}
+    return set(to_list(read_settings(client).get(EXCLUDED)))
 
 
 def _read_excluded_voters(client: Client) -> list[str]:

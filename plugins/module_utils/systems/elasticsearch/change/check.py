@@ -24,7 +24,7 @@ from ..config.settings import (
 from ..config.upgrade import check_old_indices, check_upgrade_path
 from ..config.values import check_foreign
 from ..rules.layout import describe_node
-from ..types import Config, ElasticsearchCluster, Member, State
+from ..types import ApiObject, Config, ElasticsearchCluster, Member, State
 
 
 def list_members(cluster: ElasticsearchCluster) -> list[Member]:
@@ -35,7 +35,7 @@ def list_members(cluster: ElasticsearchCluster) -> list[Member]:
 
 
 def check_configs(cluster: ElasticsearchCluster) -> list[str]:
-    """Raise ValidationError if the role cannot run a node with its files. It has no warnings."""
+    """Raise ValidationError if the role cannot run a node with its files. Return warnings."""
     errors = {
         host: [
             *check_node(config),
@@ -48,7 +48,18 @@ def check_configs(cluster: ElasticsearchCluster) -> list[str]:
         for host, config in cluster.configs.items()
     }
     raise_errors(group_by_message(errors) + check_majority(list_members(cluster), cluster.shared_params["leaving"]))
-    return []
+    return check_policies(cluster.shared_params["objects"])
+
+
+def check_policies(objects: Sequence[ApiObject]) -> list[str]:
+    """Return a warning for each snapshot policy whose patterns remove the backing indices of all data streams."""
+    return [
+        f"elasticsearch_snapshot_policies: {entry['name']} leaves out every data stream, because the server applies "
+        "the pattern -.* to their indices, too. Remove that pattern"
+        for entry in objects
+        if entry["kind"] == "snapshot_policy"
+        if "-.*" in to_list((entry["body"].get("config") or {}).get("indices"))
+    ]
 
 
 def locate_setting(config: Config, *names: str) -> str:

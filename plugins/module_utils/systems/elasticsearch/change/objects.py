@@ -30,10 +30,37 @@ class Kind:
     form: Callable[[Mapping[str, Any]], object] = dict
 
 
+def _normalize_template(body: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a template as the server returns it."""
+    template = dict(body.get("template") or {})
+    if list(template.get("mappings") or ()) == ["_doc"]:
+        template["mappings"] = template["mappings"]["_doc"]
+    if template.get("lifecycle") is not None:
+        template["lifecycle"] = {"enabled": True, **template["lifecycle"]}
+    template["aliases"] = {
+        name: _normalize_alias(alias or {}) for name, alias in (template.get("aliases") or {}).items()
+    }
+    return {**body, "template": {key: value for key, value in template.items() if value}}
+
+
+def _normalize_alias(alias: Mapping[str, object]) -> dict[str, object]:
+    if "routing" not in alias:
+        return dict(alias)
+    routing = dict.fromkeys(("index_routing", "search_routing"), alias["routing"])
+    return {**routing, **alias, "routing": None}
+
+
+def _normalize_repository(body: Mapping[str, object]) -> dict[str, object]:
+    """Return a repository without the option of the request that the server does not keep."""
+    return {key: value for key, value in body.items() if key != "verify"}
+
+
 KINDS: Mapping[str, Kind] = {
-    "component_template": Kind("/_component_template", "component_templates", "component_template"),
-    "index_template": Kind("/_index_template", "index_templates", "index_template"),
-    "snapshot_repository": Kind("/_snapshot", "", ""),
+    "component_template": Kind(
+        "/_component_template", "component_templates", "component_template", _normalize_template
+    ),
+    "index_template": Kind("/_index_template", "index_templates", "index_template", _normalize_template),
+    "snapshot_repository": Kind("/_snapshot", "", "", _normalize_repository),
     "snapshot_policy": Kind("/_slm/policy", "", "policy"),
     "security_role": Kind("/_security/role", "", "", normalize_role),
 }

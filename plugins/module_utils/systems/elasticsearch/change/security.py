@@ -7,8 +7,10 @@ The server keeps only the hash of a password, so a password is tested by a login
 
 from __future__ import annotations
 
+import contextlib
 import copy
-from collections.abc import Mapping
+import json
+from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from typing import Any
 from urllib.parse import quote
@@ -27,18 +29,29 @@ def _to_sorted_list(value: Any) -> list[str]:
 def _normalize_index_privileges(entry: Mapping[str, Any]) -> dict[str, Any]:
     """Return the index privileges of a security role with sorted lists and the server's defaults."""
     lists = {key: _to_sorted_list(entry.get(key)) for key in ("names", "privileges")}
-    return {"allow_restricted_indices": False, **entry, **lists}
+    normalized = {"allow_restricted_indices": False, **entry, **lists}
+    # The server returns a query as text.
+    if isinstance(entry.get("query"), str):
+        with contextlib.suppress(ValueError):
+            normalized["query"] = json.loads(entry["query"])
+    return normalized
+
+
+def _sort_index_privileges(entries: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    return sorted(map(_normalize_index_privileges, entries), key=lambda entry: json.dumps(entry, sort_keys=True))
 
 
 def normalize_role(body: Mapping[str, Any]) -> dict[str, Any]:
     """Return a role without the keys that only the server sets, and with its defaults."""
-    role = {key: value for key, value in body.items() if key not in ("indices", "transient_metadata")}
+    role = {key: value for key, value in body.items() if value and key not in ("indices", "transient_metadata")}
     for key in ("cluster", "run_as"):
         role[key] = _to_sorted_list(body.get(key))
     # "index" is the older word for it
     entries = body.get("indices") or body.get("index") or []
     role.pop("index", None)
-    role["indices"] = sorted((_normalize_index_privileges(entry) for entry in entries), key=str)
+    role["indices"] = _sort_index_privileges(entries)
+    if "remote_indices" in role:
+        role["remote_indices"] = _sort_index_privileges(role["remote_indices"])
     role.setdefault("applications", [])
     role.setdefault("metadata", {})
     return role

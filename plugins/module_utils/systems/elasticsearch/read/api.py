@@ -13,7 +13,7 @@ import ssl
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Optional
-from urllib.parse import urlencode
+from urllib.parse import quote, urlencode
 
 from ....host.accounts import ROOT, Account
 from ....host.copies import pin_file
@@ -44,7 +44,20 @@ class ApiError(RuntimeError):
         self.status = status
         self.kind = str(error.get("type", "")) if isinstance(error, dict) else ""
         reason = str(error.get("reason", "")) if isinstance(error, dict) else str(error or answer)[:300]
-        super().__init__(f"{where}: {status} {self.kind} {reason}".rstrip())
+        super().__init__(f"{where}: {status} {self.kind} {reason}{_describe_cause(error)}".rstrip())
+
+
+def _describe_cause(error: object) -> str:
+    """Return the innermost cause of an error, such as a file that cannot be written. Empty without one."""
+    cause = ""
+    while isinstance(error, dict) and isinstance(error := error.get("caused_by"), dict):
+        cause = f" ({error.get('type')}: {str(error.get('reason'))[:300]})"
+    return cause
+
+
+def format_path(*parts: str) -> str:
+    """Return the path of a request. The name of an index may have characters such as % and +."""
+    return "".join(f"/{quote(part, safe='')}" for part in parts)
 
 
 @dataclass(frozen=True)

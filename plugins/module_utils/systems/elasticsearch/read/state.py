@@ -79,7 +79,7 @@ def read_state(
         "ca_file": node.ca_file if node.can_read(node.ca_file) else "",
         "trusted_cas": read_certificates(f"{node.config_dir}/certs/ca.crt"),
         "has_former_password": False,
-        "snapshots": {},
+        "contents": None,
         "is_foreign": bool(data and node.settings) and ROLE_MARK not in node.unit_text and not node.is_masked,
         "data": data,
         "joined": service.joined_file if os.path.exists(service.joined_file) else "",

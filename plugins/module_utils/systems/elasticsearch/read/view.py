@@ -139,4 +139,6 @@ def read_view(client: Client) -> View:
 def read_settings(client: Client) -> dict[str, str]:
     """Return the cluster settings that are in force."""
     response = client.call("GET", "/_cluster/settings", query={"flat_settings": "true"})
-    return {key: str(value) for key, value in {**response["persistent"], **response["transient"]}.items()}
+    settings = {**response["persistent"], **response["transient"]}
+    # A list comes back as the operator has sent it: as an array, or as one text with commas.
+    return {key: ",".join(value) if isinstance(value, list) else str(value) for key, value in settings.items()}

@@ -1,61 +1,139 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Takes snapshots, and restores one under other names to test it."""
+"""Takes a snapshot, restores it, or restores it under other names to test it."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
-from fnmatch import fnmatchcase
 from typing import Optional, TypedDict
 
-from ..change.room import ShardCopy
-from ..read.api import ApiError, Client
-from ..types import Snapshot
+from ....pipeline.errors import ValidationError
+from ..change.room import ShardCopy, require_room
+from ..config.selection import (
+    PREFIX,
+    format_names,
+    get_stream_or_index,
+    is_selected,
+    list_missing,
+    select_live,
+    select_saved,
+)
+from ..read.api import ApiError, Client, format_path
+from ..read.repositories import read_indices
+from ..types import LiveIndex, Snapshot
 
-#: of the names under which a drill restores; nothing else has names that begin so
-PREFIX = "steadfast-restore-drill-"
+_WAIT = {"wait_for_completion": "true"}
+#: With these, a lifecycle policy would work on the copies of a drill, or the drill could not count or delete them.
+_NOT_FOR_DRILL = ["index.lifecycle.name", "index.blocks.read", "index.blocks.read_only", "index.blocks.metadata"]
+#: index or data stream -> ``restored`` and ``living``, its numbers of documents
+Documents = dict[str, dict[str, Optional[int]]]
 
 
 class RequestBody(TypedDict, total=False):
     """The body of a request for a snapshot or a restore."""
 
     indices: str
+    expand_wildcards: str
+    feature_states: list[str]
     include_global_state: bool
     include_aliases: bool
     rename_pattern: str
     rename_replacement: str
     index_settings: dict[str, int]
+    ignore_index_settings: list[str]
 
 
-def is_selected(index: str, patterns: Sequence[str]) -> bool:
-    """Match as the server does: the last matching pattern decides, and a leading minus excludes."""
-    matches = [pattern for pattern in patterns if fnmatchcase(index, pattern.removeprefix("-"))]
-    return bool(matches) and not matches[-1].startswith("-")
+def take_snapshot(client: Client, repository: str, name: str, patterns: Sequence[str], wait_s: float) -> Snapshot:
+    """Take a snapshot, and return it. Raises ValidationError unless it has all that matches; Unreachable, ApiError."""
+    before = read_indices(client)
+    body = build_snapshot_request(before, patterns)
+    response = client.call("PUT", format_path("_snapshot", repository, name), body, _WAIT, wait_s)
+    snapshot: Snapshot = response["snapshot"]
+    problems = list_failures(response)
+    remaining = {name: index for name, index in read_indices(client).items() if name in before}
+    if not problems and (missing := list_missing(snapshot, remaining, patterns)):
+        problems.append(f"it lacks {format_names(missing)}")
+    if problems:
+        raise ValidationError(f"snapshot {name} is incomplete: {'; '.join(problems)}")
+    return snapshot
 
 
-def get_stream_or_index(index: str) -> str:
-    """Return the name that clients use. The indices of a data stream are called .ds-STREAM-DATE-NUMBER."""
-    return re.sub(r"^\.ds-(.+?)(-[\d.]{10})?-\d{6}$", r"\1", index)
+def build_snapshot_request(indices: Mapping[str, LiveIndex], patterns: Sequence[str]) -> RequestBody:
+    """Return the body for a snapshot. The global state has the templates and policies that data streams need."""
+    streams = {index["stream"] for index in select_live(indices, patterns).values()} - {""}
+    # In version 7, a wildcard also matches the indices of the system.
+    of_system = [
+        f"-{name}"
+        for name, index in indices.items()
+        if index["is_system"] and is_selected(name, patterns) and name not in patterns
+    ]
+    return {
+        "indices": ",".join([*patterns, *of_system, *sorted(streams)]),
+        # Version 7 leaves closed indices out by default. Before 7.7 there are no hidden ones.
+        "expand_wildcards": "all",
+        "include_global_state": True,
+        "feature_states": ["none"],
+    }
 
 
-def list_restored_copies(
-    client: Client, snapshot: str, patterns: Sequence[str], prefix: str, wait_s: float
-) -> list[ShardCopy]:
-    """Return the primaries that a restore of REPOSITORY/NAME adds. An index that it replaces has its place."""
-    existing = {row["index"] for row in client.call("GET", "/_cat/shards", query={"format": "json", "h": "index"})}
-    status = client.call("GET", f"/_snapshot/{snapshot}/_status", extra_timeout_s=wait_s)["snapshots"][0]
-    return [
+def check_room(client: Client, path: str, indices: Sequence[str], prefix: str, wait_s: float) -> None:
+    """Raise ValidationError unless the primaries of these indices have room. One that is replaced has its place."""
+    existing = read_indices(client)
+    wanted = {index for index in indices if prefix + index not in existing}
+    status = client.call("GET", f"{path}/_status", extra_timeout_s=wait_s)["snapshots"][0]
+    copies = [
         ShardCopy(shard["stats"]["total"]["size_in_bytes"], f"{index}[{number}]")
         for index, entry in status["indices"].items()
-        if is_selected(get_stream_or_index(index), patterns) and prefix + index not in existing
+        if index in wanted
         for number, shard in entry["shards"].items()
     ]
+    require_room(client, copies)
 
 
-def build_snapshot_request(indices: Sequence[str]) -> RequestBody:
-    """Return the body for a snapshot of indices only: templates and settings come from the inventory."""
-    return {"indices": ",".join(indices), "include_global_state": False}
+def restore_snapshot(client: Client, path: str, snapshot: Snapshot, indices: Sequence[str], wait_s: float) -> None:
+    """Restore indices with their aliases, and those of their data streams that do not exist.
+
+    Raises ValidationError if a shard is not restored; Unreachable, ApiError.
+    """
+    missing = set(snapshot.get("data_streams", ())) - {index["stream"] for index in read_indices(client).values()}
+    names = {stream if (stream := get_stream_or_index(index)) in missing else index for index in indices}
+    body: RequestBody = {"indices": ",".join(sorted(names)), "include_global_state": False}
+    if problems := list_failures(client.call("POST", f"{path}/_restore", body, _WAIT, wait_s)):
+        raise ValidationError(f"snapshot {snapshot['snapshot']} was restored only in part: {'; '.join(problems)}")
+
+
+def prove_snapshot(
+    client: Client, path: str, snapshot: Snapshot, patterns: Sequence[str], wait_s: float
+) -> tuple[Documents, list[str]]:
+    """Restore a snapshot beside the live indices, count its documents, and remove it. Return these, and the problems.
+
+    Backing indices come back as plain ones, so that no template and no lifecycle has an effect on them.
+    """
+    live = read_indices(client)
+    indices = select_saved(snapshot, live, patterns)
+    problems = []
+    if missing := list_missing(snapshot, live, patterns):
+        problems.append(
+            f"it lacks {format_names(missing)}, which existed when it was taken. Take a new backup. "
+            "If that is on purpose, leave them out of elasticsearch_snapshot_indices"
+        )
+    if not indices:
+        return {}, problems or ["it has no index that elasticsearch_snapshot_indices matches"]
+    streams = set(snapshot.get("data_streams", ()))
+    restored: dict[str, int] = {}
+    try:
+        response = client.call("POST", f"{path}/_restore", build_restore_request(indices, PREFIX), _WAIT, wait_s)
+        if failures := list_failures(response):
+            return {}, problems + failures
+        for index in indices:
+            name = stream if (stream := get_stream_or_index(index)) in streams else index
+            restored[name] = restored.get(name, 0) + _count_documents(client, PREFIX + index)
+    finally:
+        remove_restored_indices(client)
+    documents: Documents = {
+        name: {"restored": count, "living": _count_live_documents(client, name)} for name, count in restored.items()
+    }
+    return documents, problems + check_document_counts(documents)
 
 
 def build_restore_request(indices: Sequence[str], prefix: str) -> RequestBody:
@@ -67,6 +145,7 @@ def build_restore_request(indices: Sequence[str], prefix: str) -> RequestBody:
         "include_global_state": False,
         "include_aliases": False,
         "index_settings": {"index.number_of_replicas": 0},
+        "ignore_index_settings": _NOT_FOR_DRILL,
     }
 
 
@@ -93,26 +172,24 @@ def check_document_counts(documents: Mapping[str, Mapping[str, Optional[int]]]) 
     ]
 
 
-def count_documents(client: Client, index: str) -> Optional[int]:
-    """Return the number of documents, or None if the index does not exist. Raises Unreachable, ApiError."""
+def _count_documents(client: Client, name: str) -> int:
+    client.call("POST", format_path(name, "_refresh"), extra_timeout_s=60)
+    return int(client.call("GET", format_path(name, "_count"), extra_timeout_s=60)["count"])
+
+
+def _count_live_documents(client: Client, name: str) -> Optional[int]:
+    """Return None for one that is gone, closed, blocked or red. That says nothing about the snapshot."""
     try:
-        client.call("POST", f"/{index}/_refresh", extra_timeout_s=60)
-        return int(client.call("GET", f"/{index}/_count", extra_timeout_s=60)["count"])
-    except ApiError as error:
-        if error.status == 404:
-            return None
-        raise
+        return _count_documents(client, name)
+    except ApiError:
+        return None
 
 
 def remove_restored_indices(client: Client) -> None:
     """Remove what a restore drill has restored, this one or one that was interrupted. Raises Unreachable, ApiError."""
-    try:
-        streams = client.call("GET", f"/_data_stream/{PREFIX}*", query={"expand_wildcards": "all"}) or {}
-    except ApiError:
-        # a server that knows no data streams
-        streams = {}
-    for stream in streams.get("data_streams") or []:
-        client.call("DELETE", f"/_data_stream/{stream['name']}", extra_timeout_s=60)
-    rows = client.call("GET", "/_cat/indices", query={"format": "json", "h": "index", "expand_wildcards": "all"}) or []
-    for index in sorted(str(row["index"]) for row in rows if str(row["index"]).startswith(PREFIX)):
-        client.call("DELETE", f"/{index}", extra_timeout_s=60)
+    indices = read_indices(client)
+    # A drill of version 3.0.0 has restored whole data streams.
+    for stream in sorted({index["stream"] for index in indices.values() if index["stream"].startswith(PREFIX)}):
+        client.call("DELETE", format_path("_data_stream", stream), extra_timeout_s=60)
+    for name in sorted(name for name in indices if name.startswith(PREFIX)):
+        client.call("DELETE", format_path(name), extra_timeout_s=60)
