@@ -112,13 +112,13 @@ class Servers:
                 self.wait(address)
 
     def run_guard(self, event: str, address: str) -> bool:
-        """Run the start guard as the unit does. Tell whether it has passed."""
+        """Run the start guard, without its wait for a successor: see test_crash.py. Tell whether it has passed."""
         config = self.directory / "guarded.conf"
         config.write_text(
             f"cluster-announce-ip {address.partition(':')[0]}\nappendonly {'yes' if self.is_durable else 'no'}"
         )
         self.get_data_dir(address).mkdir(exist_ok=True)
-        return guard.main([event, str(self.get_data_dir(address)), str(config)]) == 0
+        return guard.main([event, str(self.get_data_dir(address)), str(config)], lambda *_: True) == 0
 
     def boot(self, *addresses: str) -> None:
         """Start instances as systemd does. Those that the guard refuses, or that cannot load their files, stay down."""

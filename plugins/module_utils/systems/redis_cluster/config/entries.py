@@ -30,7 +30,8 @@ CONFIG_DIR_ENTRIES = [
     *(f"{port}.{end}" for port in _PORTS for end in ("conf", "acl", "json")),
 ]
 _OF_SERVER = ("nodes.conf", "nodes.conf.tmp-*", "redis.conf", "temp-*.rdb", "temp-*.aof")
-_OF_ROLE = ("guard.json", "guard.json.new", "before-start", "before-start.new", "rollback-snapshot", "*.of-run")
+_OF_GUARD = ("guard.json", "guard.json.new", "stopped-cleanly", "before-start", "before-start.new")
+_OF_ROLE = (*_OF_GUARD, "rollback-snapshot", "*.of-run")
 _FILE_DIRECTIVES = {
     "dbfilename": "dump.rdb",
     "appendfilename": "appendonly.aof",

@@ -6,6 +6,7 @@
 
 A replica replaces its data with that of whatever answers at its master's address. A run compares both sides before
 a start; systemd cannot. So the guard refuses the starts that are known to do harm, and keeps a copy before all others.
+After an unclean end, a master first lets a replica take over.
 The role copies this file to the nodes. So it imports only the standard library.
 """
 
@@ -19,18 +20,20 @@ import re
 import shutil
 import socket
 import stat
+import subprocess
 import sys
 import time
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
 RECORD = "guard.json"
+#: An empty file that is there from a clean stop until the next start. To delete it needs no free space.
+CLEAN_STOP = "stopped-cleanly"
 COPIES = "before-start"
 MAX_COPIES = 2
 #: This multiple of a copy's size should be free: one for the copy, two for the next snapshot and AOF.
 FREE_SPACE_FACTOR = 3
-FULL_DISK_BYTES = 2**20
 MAX_FILE_BYTES = 2**22
 ADVICE = "Run the playbook redis_cluster_fix, which compares its keys with its shard first"
 
@@ -129,32 +132,55 @@ def keep_copy(data_dir: Path) -> bool:
     return True
 
 
-def compute_start_delay_s(data_dir: Path, config_file: Path) -> float:
-    """Return how long a master on a full disk stays down, so that its replica is elected. Raises OSError, ValueError.
-
-    With ``appendfsync always`` it ends at the first write that it cannot save. Started at once, it would stay master.
-    """
-    nodes = data_dir / "nodes.conf"
-    if shutil.disk_usage(data_dir).free >= FULL_DISK_BYTES or not nodes.exists() or not _may_have_replicas(data_dir):
-        return 0
-    return 2 * int(_read_setting(config_file, "cluster-node-timeout") or 15000) / 1000 + 2
+def run_handover(data_dir: Path, config_file: Path) -> bool:
+    """Wait until no replica has newer data than this master. Return False if that could not be found out."""
+    program = Path(__file__).with_name("handover.pyz")
+    return not subprocess.call([sys.executable, "-IS", program, "crashed", config_file, data_dir])  # noqa: S603 - our own program
 
 
-def main(arguments: Sequence[str]) -> int:
-    """Return the exit code. A full disk may delay the start. It prevents it while not even hard links fit."""
-    event, data_dir, config_file = arguments
-    if refusal := find_refusal(data_dir):
-        if event == "start":
-            sys.stderr.write(f"The start is refused: {refusal}. {ADVICE}.\n")
-        return int(event == "start")
-    if event == "start" and not keep_copy(Path(data_dir)):
-        sys.stderr.write("The start is refused: the disk is full. Free some space; the instance then starts.\n")
-        return 1
+def note_stop(data_dir: Path, config_file: Path) -> None:
+    """Record the stop. systemd sets EXIT_CODE and EXIT_STATUS if the server has run. Raises OSError."""
+    if (os.environ.get("EXIT_CODE"), os.environ.get("EXIT_STATUS")) == ("exited", "0"):
+        (data_dir / CLEAN_STOP).touch()
+    write_record(data_dir, config_file)
+
+
+def note_start(data_dir: Path, config_file: Path) -> None:
+    """Record the start, so that a power loss cannot look like a clean stop. Raises OSError."""
+    (data_dir / CLEAN_STOP).unlink(missing_ok=True)
+    descriptor = os.open(data_dir, os.O_RDONLY)
     try:
-        if event == "start" and (delay_s := compute_start_delay_s(Path(data_dir), Path(config_file))):
-            sys.stderr.write(f"The disk is full. The start waits for {delay_s:g} s, so that a replica is elected.\n")
-            time.sleep(delay_s)
-        write_record(Path(data_dir), Path(config_file))
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)
+    write_record(data_dir, config_file)
+
+
+def prepare_start(data_dir: Path, config_file: Path, hand_over: Callable[[Path, Path], bool]) -> str:
+    """Do what has to come before a start. Return why it is refused, or ''. systemd then tries it again."""
+    is_suspect = not (data_dir / CLEAN_STOP).exists() and (data_dir / "nodes.conf").exists()
+    if is_suspect and _may_have_replicas(data_dir) and not hand_over(data_dir, config_file):
+        return "it has crashed, and its replicas could not be asked for newer data. Run the playbook redis_cluster"
+    if not keep_copy(data_dir):
+        return "the disk is full. Free some space; the instance then starts"
+    return ""
+
+
+def main(arguments: Sequence[str], hand_over: Callable[[Path, Path], bool] = run_handover) -> int:
+    """Return the exit code. A full disk prevents the start only while not even hard links fit."""
+    event, directory, config_file = arguments
+    data_dir = Path(directory)
+    is_start = event == "start"
+    if refusal := find_refusal(directory):
+        refusal += f". {ADVICE}"
+    elif is_start:
+        refusal = prepare_start(data_dir, Path(config_file), hand_over)
+    if refusal:
+        if is_start:
+            sys.stderr.write(f"The start is refused: {refusal}.\n")
+        return int(is_start)
+    try:
+        (note_start if is_start else note_stop)(data_dir, Path(config_file))
     except (OSError, ValueError) as error:
         sys.stderr.write(f"The data in {data_dir} is not guarded: {error}\n")
     return 0

@@ -9,6 +9,7 @@ import shutil
 import subprocess
 import sys
 from pathlib import Path
+from typing import Any
 from unittest import mock
 
 import pytest
@@ -25,8 +26,8 @@ def write_aof(data_dir: Path, number: int, text: str = "some writes") -> None:
     (data_dir / "aof" / f"a.{number}.incr.aof").write_text(text)
 
 
-def run_guard(data_dir: Path, event: str = "start") -> int:
-    return guard.main([event, str(data_dir), str(data_dir.parent / "conf")])
+def run_guard(data_dir: Path, event: str = "start", hand_over: Any = lambda *_: True) -> int:
+    return guard.main([event, str(data_dir), str(data_dir.parent / "conf")], hand_over)
 
 
 @pytest.fixture
@@ -83,14 +84,34 @@ def test_the_files_of_the_last_two_starts_are_kept(data_dir: Path) -> None:
     assert [path.read_text() for path in sorted(data_dir.glob("before-start/*/aof/*.aof"))] == ["data 4", "data 5"]
 
 
-@pytest.mark.parametrize(("nodes", "delays"), [(MASTER + REPLICA, [mock.call(32)]), (MASTER, [])])
-def test_a_full_disk_only_delays_the_start_of_a_master_with_a_replica(
-    data_dir: Path, capsys: pytest.CaptureFixture[str], nodes: str, delays: list[object]
+@pytest.mark.parametrize(
+    ("nodes", "end", "asks"),
+    [
+        (MASTER + REPLICA, {"EXIT_CODE": "exited", "EXIT_STATUS": "0"}, False),
+        (MASTER + REPLICA, {"EXIT_CODE": "exited", "EXIT_STATUS": "1"}, True),
+        (MASTER + REPLICA, {"EXIT_CODE": "killed", "EXIT_STATUS": "KILL"}, True),
+        # The start has ended before the server ran.
+        (MASTER + REPLICA, {}, True),
+        (MASTER, {"EXIT_CODE": "killed", "EXIT_STATUS": "KILL"}, False),
+    ],
+)
+def test_only_a_master_with_a_replica_waits_after_an_unclean_end(
+    data_dir: Path, nodes: str, end: dict[str, str], asks: bool
 ) -> None:
     (data_dir / "nodes.conf").write_text(nodes)
-    with mock.patch("shutil.disk_usage", return_value=mock.Mock(free=1)), mock.patch("time.sleep") as sleep:
+    with mock.patch.dict("os.environ", end):
+        run_guard(data_dir, "stop")
+    assert run_guard(data_dir, hand_over=lambda *_: False) == asks
+
+
+def test_a_power_loss_after_a_start_is_no_clean_stop(data_dir: Path) -> None:
+    (data_dir / guard.CLEAN_STOP).touch()
+    assert [run_guard(data_dir, hand_over=lambda *_: False) for _boot in range(2)] == [0, 1]
+
+
+def test_a_nearly_full_disk_does_not_prevent_the_start(data_dir: Path, capsys: pytest.CaptureFixture[str]) -> None:
+    with mock.patch("shutil.disk_usage", return_value=mock.Mock(free=1)):
         assert run_guard(data_dir) == 0
-    assert sleep.call_args_list == delays
     assert "little free space" in capsys.readouterr().err
     assert list(data_dir.glob("before-start/*/aof/*.aof"))
 

@@ -32,7 +32,7 @@ LOG = logging.getLogger(__name__)
 ERRORS = (CommandError, OSError, ValueError, LookupError)
 REPLY_S = 5
 #: The server gives a manual failover up after this time.
-_FAILOVER_S = 5
+FAILOVER_S = 5
 #: The former master redirects its clients for this long. Otherwise they would meet a closed port.
 _REDIRECT_S = 0.5
 
@@ -155,7 +155,7 @@ class Master:
             # With a login first. A frozen replica must not find the command later.
             with Client(replica.host, replica.port, self.peers.credentials) as peer:
                 peer.call("CLUSTER", "FAILOVER")
-                if poll(lambda: "role:master" in peer.call("INFO", "replication"), bool, _FAILOVER_S, 0.05):
+                if poll(lambda: "role:master" in peer.call("INFO", "replication"), bool, FAILOVER_S, 0.05):
                     LOG.info("%s has taken over, because %s.", replica.address, reason)
                     time.sleep(_REDIRECT_S)
                     return True

@@ -61,15 +61,30 @@ class Peers:
         """Raises Unreachable."""
         return Client(line.host, line.port, self.credentials, defers_login=True)
 
+    def check_bus(self, line: NodeLine) -> None:
+        """Raise OSError unless a member has its bus port.
+
+        Call it before a login at a member that may be down. Any user of its node may have the client port then.
+        """
+        socket.create_connection((line.host, line.bus_port), self.credentials.timeout).close()
+
+    def read_uptime_s(self, line: NodeLine) -> int:
+        """Return for how long a member has run; 0 if it does not answer."""
+        try:
+            self.check_bus(line)
+            with self.connect(line) as peer:
+                return int(parse_fields(peer.call("INFO", "server"))["uptime_in_seconds"])
+        except (CommandError, OSError):
+            return 0
+
     def ask_replica(self, line: NodeLine, master: Optional[Client]) -> Replica:
         """Return the state of a replica. ``master`` is None if that is busy with a script."""
         replica = Replica(line, Sync.SILENT, is_drained="nofailover" in line.flags)
         try:
             # While it loads its own files, it has its bus port, but does not answer there.
             if master is None or not is_reachable(line):
-                socket.create_connection((line.host, line.bus_port), self.credentials.timeout).close()
+                self.check_bus(line)
         except ConnectionRefusedError:
-            # Any user of its node may have its client port now, so that gets no password.
             return replace(replica, sync=Sync.DOWN)
         except OSError:
             return replace(replica, sync=Sync.CUT_OFF)

@@ -4,6 +4,7 @@
 
 handover.pyz stop CONFIG_FILE RUNTIME_DIR UNIT
 handover.pyz watch CONFIG_FILE RUNTIME_DIR
+handover.pyz crashed CONFIG_FILE DATA_DIR
 """
 
 from __future__ import annotations
@@ -14,8 +15,11 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
+from .....host.files import read_text
 from .....host.systemd import STOP_MARK
 from .....pipeline.operations.lock import Lock
+from ...config.parser import parse_config
+from .crash import wait_for_successor
 from .limit import read_stop_limit_s
 from .master import ERRORS, LOG, Instance
 from .stop import Stop
@@ -25,8 +29,11 @@ from .watcher import Watcher
 def main(arguments: Sequence[str]) -> None:
     """Run the program."""
     logging.basicConfig(level=logging.INFO, format="%(message)s")
-    command, config_file, runtime_dir, *unit = arguments
-    instance = Instance(Path(config_file), Path(runtime_dir))
+    command, config_file, directory, *unit = arguments
+    if command == "crashed":
+        wait_for_successor(parse_config(read_text(config_file)), Path(directory))
+        return
+    instance = Instance(Path(config_file), Path(directory))
     if command == "watch":
         _watch(instance, Path(sys.argv[0]))
     else:

@@ -7,13 +7,13 @@ from __future__ import annotations
 import json
 import math
 import shutil
+import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from .....host.deletion import remove_file
 from .....pipeline.operations.lock import is_held
 from ...config.entries import MOVE_MARK
-from ...config.guard import FULL_DISK_BYTES
 from ...config.hold import MARK, PRIORITY, build_release
 from ...config.replies import NodeLine, parse_fields
 from ...read.resp import Client
@@ -22,6 +22,7 @@ from .choice import Status, choose_failback, is_reachable
 from .master import LOG, Instance, Master, read_lines, refuses_writes, taking_turns
 from .peers import Peers, catches_up
 
+FULL_DISK_BYTES = 2**20
 #: how long the cluster has to be healthy before each failback
 QUIET_S = 60
 #: The server repeats a failed write each second. A fault that ends within this time moves nothing.
@@ -43,6 +44,8 @@ class Watcher:
         self._data_dir = Path(instance.read_started().get("dir"))
         self._lines: Sequence[NodeLine] = ()
         self._checked_at = -math.inf
+        #: when ``_lines`` were read, by the real clock
+        self._read_at = time.monotonic()
         self._quiet_since = 0.0
         self._failback_at = math.inf
         self._disk_handover_at = math.inf
@@ -57,12 +60,16 @@ class Watcher:
         """Tell the other watchers the status, and hand over if that is due. ``now`` is monotonic, in seconds."""
         has_gap = now - self._checked_at > _GAP_S
         self._checked_at = -math.inf
+        read_at = time.monotonic()
         lines = read_lines(client)
         info = parse_fields(client.call("CLUSTER", "INFO") + client.call("INFO", "replication"))
         is_locked = is_held(self._lock_path)
         is_refusing = refuses_writes(client)
         has_room = shutil.disk_usage(self._data_dir).free >= FULL_DISK_BYTES
-        self._follow_operator(lines, info, now, is_locked=is_locked)
+        is_by_hand = self._detector.detect(lines, info, now, is_locked=is_locked)
+        if is_by_hand and lines[0].slots:
+            is_by_hand = not self._has_master_crashed(client)
+        self._follow_operator(lines, is_by_hand=is_by_hand, is_locked=is_locked)
         self._end_hold(client, lines[0], info)
         if is_refusing and has_room:
             self._repeat_save(client, now)
@@ -80,6 +87,7 @@ class Watcher:
             self._quiet_since = now
             self._failback_at = now + QUIET_S
         self._lines = lines
+        self._read_at = read_at
         self._publish_status(client, has_room=has_room, is_quiet=now - self._quiet_since >= QUIET_S)
         if lines[0].slots and is_refusing:
             self._leave_full_disk(client, now)
@@ -90,12 +98,16 @@ class Watcher:
             self._fail_back(client, now)
         self._checked_at = now
 
-    def _follow_operator(
-        self, lines: Sequence[NodeLine], info: Mapping[str, str], now: float, *, is_locked: bool
-    ) -> None:
+    def _has_master_crashed(self, client: Client) -> bool:
+        """Return whether the former master has ended. Its start promotes a replica with an operator's command."""
+        master = Master(self._instance, client)
+        former = [line for line in master.lines if self._lines and line.id == self._lines[0].master]
+        return any(master.peers.read_uptime_s(line) <= time.monotonic() - self._read_at + 1 for line in former)
+
+    def _follow_operator(self, lines: Sequence[NodeLine], *, is_by_hand: bool, is_locked: bool) -> None:
         """Notice a CLUSTER FAILOVER by hand, and the end of a move. In a run, masters change for a while."""
         masters = {line.id for line in lines if line.slots}
-        if self._detector.detect(lines, info, now, is_locked=is_locked):
+        if is_by_hand:
             self._chosen_masters = masters
             LOG.info("The master was replaced by hand. There is no failback until the masters change again.")
         elif masters != self._chosen_masters and not is_locked:

@@ -158,7 +158,8 @@ def adopt_instance(run: Run, node: NodeConfig, instance: InstanceConfig, former:
             _rename_as(account, old, new)
             undo.callback(_rename_as, account, new, old)
         make_link(former.config.get("dir"), link)
-        for path in (link, f"{link}/redis.conf", f"{link}/{guard.RECORD}", former.drop_in, instance["unit"]["path"]):
+        own_files = [f"{link}/{name}" for name in ("redis.conf", guard.RECORD, guard.CLEAN_STOP)]
+        for path in (link, *own_files, former.drop_in, instance["unit"]["path"]):
             undo.callback(remove_file, path)
         os.makedirs(os.path.dirname(former.drop_in), exist_ok=True)
         unit = LocalInstance(node["layout"], former.port).unit
@@ -185,7 +186,8 @@ def _record_adoption(former: FoundInstance, link: str, *, was_enabled: bool) -> 
     entry.predecessors.setdefault(former.unit, was_enabled)
     entry.links.append(link)
     entry.renamed.update(list_renames(former))
-    paths = [*entry.footprint.paths, former.drop_in, f"{directory}/{guard.RECORD}", f"{directory}/{guard.COPIES}"]
+    guard_files = [f"{directory}/{name}" for name in (guard.RECORD, guard.CLEAN_STOP, guard.COPIES)]
+    paths = [*entry.footprint.paths, former.drop_in, *guard_files]
     entry.footprint = replace(entry.footprint, paths=paths, backups=[*entry.footprint.backups, directory])
     record.new_directories.append(os.path.dirname(former.drop_in))
     write_record(record)

@@ -15,7 +15,7 @@ from .....host.copies import copy_file
 from .....host.deletion import remove_file
 from .....host.files import read_text, replacing_file, write_atomically
 from .....host.paths import make_directories, open_parent
-from ...config.guard import RECORD, has_lost_writes
+from ...config.guard import CLEAN_STOP, RECORD, has_lost_writes
 from ...config.keys import format_keys
 from ...config.parser import Config, quote_word
 from ...config.replies import NodeLine, parse_fields, parse_nodes
@@ -144,9 +144,16 @@ def back_up_data_files(config: Config, directory: str) -> None:
 
 def prepare_files(config: Config, preparations: Collection[Preparation]) -> None:
     """Remove or repair the data and nodes.conf of a stopped instance. Back them up first. Raises OSError."""
+    directory = config.get("dir")
+    # After a crash, the guard lets a newer replica take over, also in a run. It must not overrule a repair, and it has
+    # not seen the stop of a server that is adopted or rolled back.
+    is_repair = bool(preparations) or has_lost_writes(directory)
+    is_guarded = os.path.lexists(f"{directory}/{RECORD}")
+    if os.path.isdir(directory) and (is_repair or not is_guarded):
+        write_atomically(f"{directory}/{CLEAN_STOP}", b"")
     # The run has compared its keys.
     for name in (RECORD, ROLLBACK_MARK):
-        remove_file(f"{config.get('dir')}/{name}")
+        remove_file(f"{directory}/{name}")
     nodes_conf = f"{config.get('dir')}/nodes.conf"
     if "remove_data" in preparations:
         for path in _list_data_files(config):
