@@ -86,9 +86,9 @@ def watch_clients(
     example.check_playbook(*end, by_lab=True)
 
 
-def interrupt_verb(example: Example, verb: str, task: str, count: int = 1) -> None:
+def interrupt_verb(example: Example, verb: str, task: str, count: int = 1, options: Sequence[str] = ()) -> None:
     """Kill a run of ``SYSTEM_VERB`` when ``task`` begins for the ``count``-th time. Raises AssertionError if never."""
-    with example.start_playbook(f"steadfast.ha.{example.system}_{verb}") as process:
+    with example.start_playbook(f"steadfast.ha.{example.system}_{verb}", *options) as process:
         lines = []
         for line in process.stdout or ():
             lines.append(line)

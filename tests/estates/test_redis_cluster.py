@@ -56,7 +56,7 @@ def test_the_healthy_twin_has_only_true_findings(estate: Estate) -> None:
 def test_verify_and_backup_need_no_variables(estate: Estate) -> None:
     assert "16384 slots" in run_verb(estate, "verify", target="all")
     run_verb(estate, "backup", target="all", ha_backup="backup")
-    assert len(list((estate.directory / "backup").glob("*.rdb"))) == 3
+    assert len(list((estate.directory / "backup").glob("*/*.rdb"))) == 3
     assert "steadfast.ha.adopt" in run_verb(estate, "", fails=True, target="all", redis_cluster_group="all")
 
 

@@ -40,7 +40,7 @@ def test_the_shared_files_are_found(estate: Estate) -> None:
 def test_a_backup_has_the_keys_of_each_shard(estate: Estate) -> None:
     assert "16384 slots" in run_verb(estate, "verify", target="db1")
     run_verb(estate, "backup", target="db1", ha_backup="backup")
-    data = b"".join(path.read_bytes() for path in (estate.directory / "backup").glob("*.rdb"))
+    data = b"".join(path.read_bytes() for path in (estate.directory / "backup").glob("*/*.rdb"))
     assert len(set(re.findall(rb"cart:\d+", data))) == 200
 
 

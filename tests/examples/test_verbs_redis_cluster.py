@@ -4,7 +4,9 @@
 
 from __future__ import annotations
 
+import subprocess
 from contextlib import AbstractContextManager
+from pathlib import Path
 
 import pytest
 from steadfast_user import UserExample
@@ -94,14 +96,24 @@ def test_an_interrupted_rotation_keeps_the_former_password_until_it_is_revoked(e
     assert not shell(example, "db2", f"grep -rlF -e {former} /etc/steadfast-redis")
 
 
-def test_a_restore_brings_back_deleted_keys_and_keeps_newer_values(example: UserExample) -> None:
+def test_a_restore_brings_back_deleted_keys_and_keeps_newer_values(example: UserExample, tmp_path: Path) -> None:
     for command in ("set deleted old", "set changed old"):
         ask(example, "db1", command)
     run_verb(example, "backup", ha_backup="backup")
-    assert [path.stat().st_mode & 0o777 for path in (example.directory / "backup").iterdir()] == [0o600] * 4
+    (first,) = (example.directory / "backup").iterdir()
+    assert [path.stat().st_mode & 0o777 for path in first.iterdir()] == [0o600] * 5
     for command in ("del deleted", "set changed new"):
         ask(example, "db1", command)
-    run_verb(example, "restore", ha_backup="backup")
+    run_verb(example, "backup", ha_backup="backup")
+    interrupt_verb(example, "backup", "Write the list of shards", options=["-e", "ha_backup=backup"])
+    git = ["git", f"--git-dir={tmp_path}", f"--work-tree={first.parent}"]
+    subprocess.run([*git, "init", "--quiet"], check=True)
+    assert not subprocess.check_output([*git, "add", "--dry-run", "--all"])
+    second = max(first.parent.glob("2*"))
+    assert len(list(first.parent.glob("2*"))) == 2
+    assert f"takes {second}" in " ".join(run_verb(example, "restore", ha_backup="backup").split())
+    assert not ask(example, "db1", "get deleted")
+    run_verb(example, "restore", ha_backup=str(first))
     assert [ask(example, "db1", f"get {key}").split()[0] for key in ("deleted", "changed")] == ["old", "new"]
 
 

@@ -129,7 +129,7 @@ def test_a_backup_needs_no_memory_and_is_restored_only_if_all_of_it_fits() -> No
     """Ansible's fetch would need several times the size of a snapshot: ansible/ansible#31194."""
     limit = measure_verb("backup", "--check") + 40
     assert measure_verb("backup") < limit
-    assert sum(path.stat().st_size for path in EXAMPLE.directory.glob("backup/*.rdb")) > 500_000_000
+    assert sum(path.stat().st_size for path in EXAMPLE.directory.glob("backup/*/*.rdb")) > 500_000_000
     ask_application("delete")
     remaining = ask_application("digest")
     # Only the snapshot with the large key does not fit.

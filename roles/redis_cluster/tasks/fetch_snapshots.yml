@@ -2,14 +2,31 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A former backup in this directory stays as it is until all new files are on the controller.
+# The backup gets its name when it is complete. A restore takes only directories with such a name.
+- name: Remove the files of an interrupted backup
+  steadfast.ha.on_controller:
+    module: steadfast.ha.node_files
+    arguments:
+      files:
+        - {path: ["{{ __cluster_plan.details.draft }}"], state: absent, is_recursive: true}
+  run_once: true
+
 - name: Create the backup directory
   steadfast.ha.on_controller:
     module: ansible.builtin.file
     arguments:
-      path: "{{ __cluster_plan.details.directory }}/.steadfast-incomplete"
+      path: "{{ __cluster_plan.details.draft }}"
       state: directory
       mode: "0700"
+  run_once: true
+
+- name: Keep the backup out of git
+  steadfast.ha.on_controller:
+    module: ansible.builtin.copy
+    arguments:
+      content: "*\n"
+      dest: "{{ __cluster_plan.details.draft }}/.gitignore"
+      mode: "0600"
   run_once: true
 
 - name: Fetch a temporary copy of each snapshot
@@ -24,7 +41,7 @@
     - name: Fetch the RDB snapshots to the controller
       steadfast.ha.fetch_large_file:
         src: "{{ __redis_cluster_saved.snapshots[item] }}"
-        dest: "{{ __cluster_plan.details.directory }}/.steadfast-incomplete/{{ inventory_hostname }}-{{ item }}.rdb"
+        dest: "{{ __cluster_plan.details.draft }}/{{ inventory_hostname }}-{{ item }}.rdb"
       loop: "{{ __redis_cluster_saved.snapshots | list }}"
   always:
     - name: Remove the temporary copies
@@ -33,29 +50,20 @@
           - {path: ["{{ item }}"], state: absent}
       loop: "{{ (__redis_cluster_saved.snapshots | default({})).values() | list }}"
 
-# A restore takes only the snapshots that this file names. A directory that is used again may have older ones.
 - name: Write the list of shards into the backup directory
   steadfast.ha.on_controller:
     module: ansible.builtin.copy
     arguments:
-      content: "{{ {'shards': __cluster_plan.details.shards} | to_nice_json }}\n"
-      dest: "{{ __cluster_plan.details.directory }}/.steadfast-incomplete/shards.json"
+      content: "{{ __cluster_plan.details['index'] | to_nice_json }}\n"
+      dest: "{{ __cluster_plan.details.draft }}/shards.json"
       mode: "0600"
   run_once: true
 
-- name: Move the complete backup into place
+- name: Give the complete backup its name
   steadfast.ha.on_controller:
     module: ansible.builtin.command
     arguments:
-      argv: "{{ ['mv', '-f', '--'] + __cluster_plan.details.files + ['shards.json', '..'] }}"
-      chdir: "{{ __cluster_plan.details.directory }}/.steadfast-incomplete"
+      argv: [mv, --, "{{ __cluster_plan.details.draft }}", "{{ __cluster_plan.details.directory }}"]
+      expand_argument_vars: false
   changed_when: true
-  run_once: true
-
-- name: Remove the directory for incomplete backups
-  steadfast.ha.on_controller:
-    module: steadfast.ha.node_files
-    arguments:
-      files:
-        - {path: ["{{ __cluster_plan.details.directory }}/.steadfast-incomplete"], state: absent, is_recursive: true}
   run_once: true

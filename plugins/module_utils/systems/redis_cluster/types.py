@@ -66,13 +66,26 @@ class Distribution(TypedDict):
     units: dict[str, str]
 
 
+class StoredBackup(TypedDict):
+    """A backup on the controller."""
+
+    #: the value of ``ha_backup`` that takes exactly this one
+    name: str
+    #: those that had its masters
+    hosts: list[str]
+    #: the paths of its snapshots
+    files: list[str]
+    #: why it cannot be restored
+    errors: list[str]
+
+
 class Params(CommonParams):
     """The variables of one host that are needed outside of the templates."""
 
     state: Operation
-    #: ``ha_backup`` as an absolute path; for restore, also the snapshots in it
+    #: ``ha_backup`` as an absolute path; for restore, also the backups in it, the oldest first
     backup_dir: str
-    backup_files: list[str]
+    backups: list[StoredBackup]
     restore_replaces: bool
     mode: str
     #: the instances that stay
@@ -242,6 +255,8 @@ class Values(TypedDict):
     #: whether the run compares and changes the files of the instances
     manages_instances: bool
     rollback_dir: str
+    #: for the name of a backup
+    backup_date: str
 
 
 class InstanceConfig(TypedDict):

@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import dataclasses
+import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -81,7 +83,7 @@ def test_bare_nodes_are_refused(verb: str) -> None:
         (ask("rotate", revoke=True), {"former_passwords": [NEW]}, "would stay valid"),
         (ask("rotate", secrets=["certificate"]), {}, "no certificate"),
         (ask("backup"), {}, "ha_backup is missing"),
-        (ask("restore", backup="/nowhere"), {}, "cannot read /nowhere/shards.json"),
+        (ask("restore", backup="/nowhere"), {}, "/nowhere has no complete backup"),
     ],
 )
 def test_refusals(asked: Request, arguments: Any, message: str) -> None:
@@ -140,11 +142,70 @@ def test_a_restore_takes_exactly_the_snapshots_of_its_backup(tmp_path: Path) -> 
     (tmp_path / "shards.json").write_text('{"shards": [{"master": "n1:7000"}]}')
     (tmp_path / "older-7000.rdb").touch()
     with pytest.raises(ValidationError, match="rdb is missing"):
-        make_cluster(request)
+        plan(make_cluster(request))
     (tmp_path / "n1-7000.rdb").touch()
     result = plan(make_cluster(request, restore_replaces=True))
     assert result.details["files"] == [f"{tmp_path}/n1-7000.rdb"]
     assert result.consent
+
+
+def write_backup(directory: Path, host: str = "n1", **more: Any) -> str:
+    directory.mkdir(exist_ok=True)
+    (directory / "shards.json").write_text(json.dumps({"shards": [{"master": f"{host}:7000"}], **more}))
+    (directory / f"{host}-7000.rdb").touch()
+    return f"{directory}/{host}-7000.rdb"
+
+
+def plan_restore(location: Path) -> Plan:
+    return plan(make_cluster(ask("restore", backup=str(location))))
+
+
+def test_a_backup_gets_a_new_directory_that_a_restore_finds_only_when_it_is_complete(tmp_path: Path) -> None:
+    details: Any = plan(make_cluster(ask("backup", backup=str(tmp_path)))).details
+    draft = Path(details["draft"])
+    write_backup(draft, format=details["index"]["format"])
+    with pytest.raises(ValidationError, match="no complete backup"):
+        plan_restore(tmp_path)
+    directory = draft.rename(details["directory"])
+    assert directory.parent == tmp_path
+    assert plan_restore(tmp_path).details["files"] == [f"{directory}/n1-7000.rdb"]
+
+
+def test_a_restore_takes_the_newest_backup_of_its_cluster_and_offers_the_others(tmp_path: Path) -> None:
+    of_version_3 = write_backup(tmp_path)
+    older = write_backup(tmp_path / "20270101T000000Z-n1", format=1)
+    newest = write_backup(tmp_path / "20270102T000000Z-n1", format=1)
+    foreign = write_backup(tmp_path / "20270103T000000Z-x1", "x1", format=1)
+    result = plan_restore(tmp_path)
+    assert result.details["files"] == [newest]
+    assert f"takes {Path(newest).parent}" in result.report
+    offers = [plan_restore(Path(name)).details["files"] for name in re.findall(r"ha_backup=(\S+)", result.report)]
+    assert offers == [[foreign], [older], [of_version_3]]
+
+
+def test_a_new_cluster_is_not_given_the_backup_of_one_of_two_others(tmp_path: Path) -> None:
+    only = write_backup(tmp_path / "20270101T000000Z-x1", "x1")
+    assert plan_restore(tmp_path).details["files"] == [only]
+    write_backup(tmp_path / "20270102T000000Z-y1", "y1")
+    with pytest.raises(ValidationError, match="several clusters"):
+        plan_restore(tmp_path)
+
+
+@pytest.mark.parametrize(("index", "message"), [('{"format": 2}', "newer version"), ("{", "cannot read")])
+def test_a_newest_backup_that_cannot_be_read_is_not_passed_over(tmp_path: Path, index: str, message: str) -> None:
+    write_backup(tmp_path / "20270101T000000Z-n1")
+    write_backup(tmp_path / "20270102T000000Z-n1")
+    (tmp_path / "20270102T000000Z-n1" / "shards.json").write_text(index)
+    with pytest.raises(ValidationError, match=f"(?s){message}.*ha_backup={tmp_path}/20270101T000000Z-n1"):
+        plan_restore(tmp_path)
+
+
+def test_a_job_of_awx_writes_no_backup_into_its_own_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("AWX_PRIVATE_DATA_DIR", str(tmp_path))
+    with pytest.raises(ValidationError, match="AWX deletes"):
+        make_cluster(ask("backup", backup=f"{tmp_path}/project/backup"))
+    write_backup(tmp_path)
+    assert plan_restore(tmp_path).steps
 
 
 @pytest.mark.parametrize("verb", ["move", "drain"])

@@ -21,7 +21,7 @@ from ..rules.views import list_cluster_findings
 from ..types import InstanceState, InstanceValidation, Params, Preview, RedisCluster
 from . import refusals
 from .instance.data import describe_member
-from .instance.formats import can_read_format, get_server_format
+from .instance.formats import can_read_data, get_server_format
 from .starts import DataHolder, StartPlan, plan_starts
 from .topology.losses import LOSING_REPAIRS
 from .topology.room import list_shortages
@@ -254,8 +254,8 @@ def _check_data_move(cluster: RedisCluster, preview: Preview, *, is_final: bool)
 def _find_impossible_changes(params: Params, instance: PlannedInstance, original: str) -> Iterator[Finding]:
     """Yield what cannot be accepted. ``original`` is the instance whose nodes.conf it has a copy of, or ''."""
     current = instance.state["server"]
-    data_format = instance.validation["data_format"] or get_server_format(current)
-    if instance.action in ("start", "restart") and not can_read_format(instance.server, data_format):
+    data_format = max(instance.validation["data_format"], get_server_format(current))
+    if instance.action in ("start", "restart") and not can_read_data(instance.server, current, data_format):
         yield refusals.DATA_FORMAT_UNREADABLE.refuse(
             "",
             f"{instance.server} can neither load nor replicate the data of {current or 'this instance'} (RDB format "

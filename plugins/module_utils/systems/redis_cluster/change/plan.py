@@ -35,7 +35,7 @@ from .gates import (
     list_instances,
     needs_snapshot,
 )
-from .instance.formats import get_server_format
+from .instance.formats import identify_format
 from .starts import StartPlan
 
 
@@ -207,7 +207,7 @@ def _plan_snapshots(
     upgraded = [
         instance
         for instance in running
-        if _get_flavour_and_format(instance.state["server"]) != _get_flavour_and_format(instance.server)
+        if identify_format(instance.state["server"]) != identify_format(instance.server)
     ]
     params = cluster.shared_params
     directory = cluster.values[params["host"]]["rollback_dir"]
@@ -233,11 +233,6 @@ def _plan_snapshots(
     }
     steps.append(Step("all", "take snapshots", "for a rollback"))
     return f"Snapshots are taken first, because {reason}. After them, the run prints how to roll back."
-
-
-def _get_flavour_and_format(server: str) -> tuple[str, int]:
-    """Return the flavour and the RDB format of a server such as 'redis 7.0.15'."""
-    return server.split(maxsplit=1)[0], get_server_format(server)
 
 
 def _plan_tls_switch(instances: Sequence[PlannedInstance], steps: list[Step], details: Details) -> None:

@@ -5,18 +5,18 @@
 from __future__ import annotations
 
 import ipaddress
-import json
 import posixpath
 import re
 from collections.abc import Iterator
 from typing import TypedDict
 
-from ....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors
+from ....pipeline.errors import check_single_line, check_unique, raise_errors
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, select_keys
-from ....pipeline.variables.controller import check_readable, check_writable
+from ....pipeline.variables.controller import check_lasting, check_writable
 from ..types import Distribution, Layout, Params, Source
 from . import memory
+from .backups import list_backups
 from .desired import BUS_OFFSET, MAX_PORT
 
 #: variable without ``redis_cluster_`` -> the directives that it sets. The empty name has those without a variable.
@@ -133,10 +133,11 @@ def parse_params(host_input: HostInput) -> Params:
     # Ansible would take a relative path as one in the collection.
     backup_dir = request.backup and posixpath.abspath(posixpath.expanduser(request.backup))
     if backup_dir and request.verb == "backup":
-        raise_errors(check_writable("ha_backup", backup_dir))
+        raise_errors(check_lasting("ha_backup", backup_dir) or check_writable("ha_backup", backup_dir))
+    is_restore = bool(backup_dir) and request.verb == "restore"
     derived = {
         "backup_dir": backup_dir,
-        "backup_files": _list_backup_files(host_input, backup_dir) if backup_dir and request.verb == "restore" else [],
+        "backups": list_backups(backup_dir, host_input.read_local_file) if is_restore else [],
         "stored_rotation": host_input.read_node_file(f"{variables['config_dir']}/rotation").decode().split("\n")[:-1],
         "instances": [instance for instance in variables["instances"] if instance["port"] not in leaving_ports],
         "leaving_ports": leaving_ports,
@@ -177,19 +178,6 @@ def check_password_strength(password_name: str, password: str) -> list[str]:
     if re.search(r"[\x00-\x1f\x7f]", password):
         return [f"{password_name} has a line break or a control character. Remove it"]
     return []
-
-
-def _list_backup_files(host_input: HostInput, directory: str) -> list[str]:
-    """Return the snapshots that shards.json names. The directory may have older ones. Raises ValidationError."""
-    advice = "Name a directory on the controller that steadfast.ha.redis_cluster_backup has written"
-    try:
-        shards = json.loads(host_input.read_local_file(f"{directory}/shards.json"))["shards"]
-        paths = [f"{directory}/{'-'.join(shard['master'].rsplit(':', 1))}.rdb" for shard in shards]
-    except (ValidationError, OSError, ValueError, KeyError, TypeError):
-        raise ValidationError(f"ha_backup: cannot read {directory}/shards.json. {advice}") from None
-    raise_errors(f"ha_backup: {path} is missing. {advice}" for path in paths if not posixpath.isfile(path))
-    raise_errors(check_readable("ha_backup", paths))
-    return paths
 
 
 def _check_network(variables: _Variables) -> Iterator[str]:

@@ -9,6 +9,7 @@ import time
 
 from ....pipeline.errors import ValidationError, raise_errors
 from ..types import Params, RedisCluster, Values
+from .backups import DATE_FORMAT
 from .desired import REPAIRS, parse_desired_topology
 from .hosts import check_foreign, list_drained
 from .memory import LACKS_MEMORY
@@ -26,6 +27,7 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     raise_errors(_check_shared_variables(cluster))
     password, rotation = choose_passwords(cluster)
     date = time.strftime("%Y%m%dT%H%M%S")
+    backup_date = time.strftime(DATE_FORMAT, time.gmtime())
     # The variables do not describe a cluster that is not adopted. It is compared with the members that it knows.
     is_declared = not check_foreign(cluster)
     if is_declared:
@@ -70,6 +72,7 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
             counts_keys=has_unlinked,
             manages_instances=is_declared and (is_applying or needs_repair),
             rollback_dir=f"{params['data_dir']}/before-{date}",
+            backup_date=backup_date,
         )
         for host, params in cluster.params.items()
     }

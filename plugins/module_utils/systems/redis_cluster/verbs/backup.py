@@ -4,17 +4,24 @@
 
 from __future__ import annotations
 
+import json
+import shlex
+from collections.abc import Collection, Sequence
 from functools import partial
 from typing import TypedDict
 
-from ....pipeline.errors import ValidationError
+from ....pipeline.errors import ValidationError, format_list
 from ....pipeline.plan import Plan, Step
 from ..change.plan import build_expected
+from ..config.backups import FORMAT
 from ..config.hosts import require_cluster
 from ..config.params import get_client_port
 from ..config.slots import SLOTS
 from ..config.spaces import list_spaces
-from ..types import RedisCluster
+from ..types import RedisCluster, StoredBackup
+
+#: A plan names so many backups beside the one that it takes.
+_MAX_OTHERS = 5
 
 
 class BackupShard(TypedDict):
@@ -27,33 +34,43 @@ class BackupShard(TypedDict):
 
 def plan_backup(cluster: RedisCluster) -> Plan:
     """Fetch a snapshot of each master. The cluster does not have to be healthy: then it needs its backup most."""
-    directory = _get_directory(cluster)
+    parent = _require_directory(cluster)
     shards = _list_shards(cluster)
+    # Several clusters may share the parent. Only one run at a time has the lock of this one.
+    first_host = min(cluster.params)
+    date = cluster.values[first_host]["backup_date"]
+    directory = f"{parent}/{date}-{first_host}"
     snapshots = {
         host: [int(port) for port, instance in state["instances"].items() if instance["slots"]]
         for host, state in cluster.states.items()
     }
-    files = [f"{host}-{port}.rdb" for host, ports in snapshots.items() for port in ports]
     return Plan(
         steps=[Step(shard["master"], "take a snapshot", f"backup to {directory}") for shard in shards],
-        details={"directory": directory, "shards": shards, "snapshots": snapshots, "files": files},
+        details={
+            "directory": directory,
+            "draft": f"{parent}/.steadfast-incomplete-{first_host}",
+            "index": {"format": FORMAT, "date": date, "shards": shards},
+            "snapshots": snapshots,
+        },
         expected=build_expected(cluster),
-        outcome=f"Backup complete. To restore it, run steadfast.ha.redis_cluster_restore -e ha_backup={directory}",
+        outcome="Backup complete. It has the keys and the functions, but not the users and the settings. "
+        f"To restore it, run steadfast.ha.redis_cluster_restore {_format_option(directory)}",
     )
 
 
 def plan_restore(cluster: RedisCluster) -> Plan:
     """Copy the keys of a backup into the running cluster."""
-    directory = _get_directory(cluster)
+    _require_directory(cluster)
     shards = _list_shards(cluster)
     params = cluster.shared_params
+    backup = choose_backup(params["backups"], cluster.members)
     replaces = params["restore_replaces"]
     clients = "missing keys appear" + ("; keys get their former values" if replaces else "")
     values = cluster.values[params["host"]]
     coordinator = values["coordinator"]
     instances = cluster.states[coordinator]["instances"]
     port = max(instances, key=lambda port: instances[port]["running"])
-    steps = [Step("cluster", "copy keys", f"from {path}", clients) for path in params["backup_files"]]
+    steps = [Step("cluster", "copy keys", f"from {path}", clients) for path in backup["files"]]
     passes = ["copy"]
     warnings = []
     if values["goal"]["check_memory"]:
@@ -65,17 +82,55 @@ def plan_restore(cluster: RedisCluster) -> Plan:
         steps=steps,
         details={
             "coordinator": coordinator,
-            "files": params["backup_files"],
+            "files": backup["files"],
             "passes": passes,
             "spaces": list_spaces(cluster, partial(_format_address, cluster)),
             "config_file": f"{cluster.params[coordinator]['config_dir']}/{port}.conf",
         },
         expected=build_expected(cluster),
         warnings=warnings,
+        report=f"The restore takes {_describe_backup(backup)}.{_describe_others(params['backups'], backup)}",
         consent="Each key of the backup loses the value that it has in the cluster now" if replaces else "",
-        outcome=f"The {len(shards)} shards have the keys of {directory}."
+        outcome=f"The {len(shards)} shards have the keys of {backup['name']}."
         + ("" if replaces else " Keys that were there have kept their values."),
     )
+
+
+def choose_backup(backups: Sequence[StoredBackup], members: Collection[str]) -> StoredBackup:
+    """Return the newest backup of this cluster, or else of the only cluster that has any. Raises ValidationError.
+
+    A backup that cannot be restored is never passed over: an older one would lack keys, and look like a success.
+    """
+    own = [backup for backup in backups if not set(backup["hosts"]).isdisjoint(members)]
+    newest = [backup for backup in backups if not own or backup in own or not backup["hosts"]][-1]
+    if newest["errors"]:
+        raise ValidationError(*newest["errors"], *filter(None, [_describe_others(backups, newest).strip()]))
+    if not own and any(backup["hosts"] and set(backup["hosts"]).isdisjoint(newest["hosts"]) for backup in backups):
+        headline = "ha_backup has backups of several clusters, and none of this one. Name one of them."
+        raise ValidationError(format_list(headline, [_describe_backup(backup) for backup in reversed(backups)]))
+    return newest
+
+
+def _describe_backup(backup: StoredBackup) -> str:
+    return f"{backup['name']} (from {', '.join(backup['hosts'])})"
+
+
+def _describe_others(backups: Sequence[StoredBackup], chosen: StoredBackup) -> str:
+    """Return the lines that say how to take another backup, or ''."""
+    others = [backup for backup in reversed(backups) if backup is not chosen and not backup["errors"]]
+    if not others:
+        return ""
+    lines = [_format_option(backup["name"]) for backup in others[:_MAX_OTHERS]]
+    if len(others) > _MAX_OTHERS:
+        lines.append(f"and {len(others) - _MAX_OTHERS} older ones")
+    return "\n    ".join(["\nTo take another backup, name it:", *lines])
+
+
+def _format_option(location: str) -> str:
+    """Return the option that names a backup. Ansible splits NAME=VALUE at spaces."""
+    if shlex.quote(location) == location:
+        return f"-e ha_backup={location}"
+    return f"-e {shlex.quote(json.dumps({'ha_backup': location}))}"
 
 
 def _format_address(cluster: RedisCluster, host: str, port: str) -> str:
@@ -83,7 +138,7 @@ def _format_address(cluster: RedisCluster, host: str, port: str) -> str:
     return f"{params['address']}:{get_client_port(params, int(port))}"
 
 
-def _get_directory(cluster: RedisCluster) -> str:
+def _require_directory(cluster: RedisCluster) -> str:
     if not cluster.shared_params["backup_dir"]:
         raise ValidationError("ha_backup is missing. Name a directory on the controller: -e ha_backup=DIRECTORY")
     return cluster.shared_params["backup_dir"]

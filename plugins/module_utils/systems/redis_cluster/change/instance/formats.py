@@ -13,21 +13,54 @@ import re
 from .....host.paths import open_regular_file
 
 #: flavour -> first version with a format, newest first
-_FORMATS = {"redis": (((7, 4), 12), ((7, 2), 11), ((7, 0), 10)), "valkey": (((9, 0), 80), ((7, 2), 11))}
+_FORMATS = {
+    "redis": (((8, 8), 14), ((8, 6), 13), ((7, 4), 12), ((7, 2), 11), ((7, 0), 10)),
+    "valkey": (((9, 0), 80), ((7, 2), 11)),
+}
+#: flavour -> the last version whose format is known. Each later version counts as one with a new format.
+_LAST_KNOWN = {"redis": (8, 8), "valkey": (9, 1)}
 _REDIS_ONLY = range(12, 80)
 
 
+def identify_format(server: str) -> tuple[str, int, tuple[int, ...]]:
+    """Return what is equal for two servers, such as 'redis 7.0.15', if each surely reads the data of the other."""
+    return _get_flavour(server), get_server_format(server), _get_unknown_version(server)
+
+
 def get_server_format(server: str) -> int:
-    """Return the format that a server such as 'redis 7.0.15' writes; 0 if its version is not known."""
-    version = tuple(map(int, next(iter(re.findall(r"(\d+)\.(\d+)", server)), ())))
-    return next((number for first, number in _FORMATS.get(server.partition(" ")[0], ()) if version >= first), 0)
+    """Return the format that a server writes at least; 0 if it has no version."""
+    formats = _FORMATS.get(_get_flavour(server), ())
+    return next((number for first, number in formats if _get_version(server) >= first), 0)
 
 
-def can_read_format(server: str, number: int) -> bool:
-    """Return whether a server may read a format. True as long as that depends on a version that is not known."""
-    if number in _REDIS_ONLY:
-        return server.startswith("redis") and get_server_format(server) in (0, *_REDIS_ONLY)
-    return number <= (get_server_format(server) or number)
+def can_read_data(server: str, writer: str, number: int) -> bool:
+    """Return whether a server may read data. True as long as that depends on the version of a missing server.
+
+    ``writer`` is the server that runs with the data, or ''. ``number`` is the format of the data, or 0.
+    """
+    flavour = _get_flavour(server)
+    if (number in _REDIS_ONLY and flavour != "redis") or (number >= _REDIS_ONLY.stop and flavour == "redis"):
+        return False
+    if not get_server_format(server):
+        return True
+    if _get_unknown_version(writer):
+        return flavour == _get_flavour(writer) and _get_version(server) >= _get_version(writer)
+    return number <= get_server_format(server) or bool(_get_unknown_version(server))
+
+
+def _get_flavour(server: str) -> str:
+    return server.partition(" ")[0]
+
+
+def _get_version(server: str) -> tuple[int, ...]:
+    """Return major and minor version, or ()."""
+    return tuple(map(int, next(iter(re.findall(r"(\d+)\.(\d+)", server)), ())))
+
+
+def _get_unknown_version(server: str) -> tuple[int, ...]:
+    """Return the version of a server if it is newer than the table, or ()."""
+    version = _get_version(server)
+    return version if version > _LAST_KNOWN.get(_get_flavour(server), version) else ()
 
 
 def read_data_format(directory: str) -> int:
