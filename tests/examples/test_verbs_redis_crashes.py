@@ -24,7 +24,7 @@ LOGIN = "export REDISCLI_AUTH=$(cat /etc/steadfast-redis/password)"
 KILL = """
 timeout 40 sh -c 'while dd if=/dev/zero of=/var/lib/busy bs=1M count=200 conv=fsync; do :; done' >/dev/null 2>&1 &
 pid=$(systemctl show --value --property=MainPID steadfast-redis@{port})
-timeout 35 redis-cli -p {port} -r -1 -i 0.005 info persistence | grep -qE 'aof_buffer_length:[0-9]{{3}}' && echo buffered
+timeout 35 redis-cli -p {port} -r -1 -i 0.005 info persistence | grep -qE 'buffer_length:[0-9]{{3}}' && echo buffered
 kill -9 $pid; kill $!; rm /var/lib/busy
 """
 #: A container keeps its page cache when it loses its power. So the last second of the AOF is cut off by hand.

@@ -1,0 +1,32 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+release_summary: >-
+  The defaults are safer. Redis keeps each write that ``WAIT`` has confirmed, a backup of Elasticsearch has the data streams, verify fails without a standby,
+  and new clusters are closed. Before you upgrade from 3.0.0, read the porting guide below.
+
+breaking_changes:
+  - >-
+    all roles - verify fails if the cluster would not survive the loss of a node, also if you have stopped or drained the standby, or have named it in
+    ``SYSTEM_absent_members``. If a schedule or a play verifies during such work, accept the findings that the error names, such as
+    ``-e ha_accept=no-standby``. Main runs, verbs and ``maintain`` still only warn.
+  - >-
+    redis_cluster - each backup gets a new directory below ``ha_backup``, such as ``backup/20270106T023000Z-db1``, and none is deleted. Change scripts that
+    expect the files in ``ha_backup`` itself, and remove old backups yourself. A restore takes the newest one, and still finds a backup of 2.0.0 or 3.0.0.
+  - >-
+    redis_cluster - after a crash, a master starts only when a replica has taken over. So a kill moves the master, until the failback a minute later.
+    While a replica is frozen, its crashed master stays down. Run the playbook once to install this. No instance is restarted for it.
+  - >-
+    redis_cluster - in AWX, a backup into the directory or the container of the job is refused, because AWX deletes both. Set ``ha_backup`` to a mounted volume.
+
+bugfixes:
+  - redis_cluster - a master that was back from a kill or a power loss before the election made its replicas delete writes that ``WAIT`` had confirmed.
+  - redis_cluster - a backup replaced the former one, also with empty snapshots.
+  - >-
+    redis_cluster - an upgrade to Redis 8.6 or 8.8 took no snapshots for a rollback, and the way back was not refused. A version that the role does not know
+    now counts as one with a new data format.
+  - examples/site - ``site.yml`` ended with 0 after its own change had ended the service. It now ends with verify. Copy that play into your repository.
+
+security_fixes:
+  - redis_cluster - ``git add .`` no longer adds a new backup. Check that your repository has no earlier one.
