@@ -28,6 +28,11 @@ def describe_unsafe_config(main_file: str, root: str, environment: Mapping[str, 
     return describe_unsafe_files(_list_all_sources(main_file, {**environment, "ServerRoot": root}))
 
 
+def list_config_paths(main_file: str, root: str) -> Iterator[str]:
+    """Yield the files and directories of a configuration. Ask ``describe_unsafe_config`` first. Raises OSError."""
+    return _list_sources(main_file, {"ServerRoot": root}, set())
+
+
 def _list_all_sources(main_file: str, variables: dict[str, str]) -> Iterator[str]:
     """Each file is yielded before it is read, so the caller can stop at the first one that is unsafe."""
     script = os.path.join(os.path.dirname(main_file), "envvars")  # Debian's apache2ctl sources it.

@@ -9,8 +9,10 @@ import shutil
 from collections.abc import Iterable, Mapping, Sequence
 
 from ..trust.commands import describe_unsafe_command
-from .includes import describe_unsafe_config
-from .process import Run
+from . import systemd
+from .includes import describe_unsafe_config, list_config_paths
+from .nginx import run_nginx_test
+from .process import HostError, Run, read_arguments
 
 #: the unit of a distribution's package -> the command that tests the files of that unit
 TEST_COMMANDS: Mapping[str, Sequence[str]] = {
@@ -26,6 +28,8 @@ _MAIN_FILES = {
     "httpd": "/etc/httpd/conf/httpd.conf",
 }
 _TIMEOUT_S = 10
+#: the exit code of timeout(1)
+_TIMED_OUT = 124
 NO_RESULT = "the test gave no result"
 
 
@@ -34,30 +38,62 @@ def run_config_tests(run: Run, units: Iterable[str]) -> dict[str, str]:
     errors = {}
     for unit in units:
         if program := shutil.which(TEST_COMMANDS[unit][0]):
-            errors[unit] = "" if _is_active(run, unit) else _run_config_test(run, unit, program)
+            errors[unit] = "" if _is_active(run, unit) else _run_config_test(run, unit, program, [], is_running=False)
     return errors
 
 
 def find_restart_errors(run: Run, units: Iterable[str]) -> dict[str, str]:
-    """Return unit -> why it would not start again, for those that run.
-
-    The test of nginx is left out. It changes the owner of directories that the running workers write to.
-    """
+    """Return unit -> why it would not start again, or why that is not known. Only for those that run."""
     errors = {}
     for unit in units:
         program = shutil.which(TEST_COMMANDS[unit][0])
-        if program and unit != "nginx" and _is_active(run, unit):
-            errors[unit] = _run_config_test(run, unit, program)
-    return {unit: error for unit, error in errors.items() if error and not error.startswith(NO_RESULT)}
+        if program and _is_active(run, unit):
+            errors[unit] = _run_config_test(run, unit, program, _read_files_in_use(run, unit), is_running=True)
+    return {unit: error for unit, error in errors.items() if error}
 
 
 def _is_active(run: Run, unit: str) -> bool:
     return run(["systemctl", "is-active", "--quiet", unit])[0] == 0
 
 
-def _run_config_test(run: Run, unit: str, program: str) -> str:
-    root = os.path.dirname(_MAIN_FILES[unit]).removesuffix("/conf")
-    if reason := describe_unsafe_command([program]) or describe_unsafe_config(_MAIN_FILES[unit], root, {}):
+def _read_files_in_use(run: Run, unit: str) -> list[str]:
+    """Return the files that the command line of a running unit names. nginx joins its arguments to one."""
+    pid = systemd.get_main_pid(systemd.read_unit(run, unit, "MainPID"))
+    words = " ".join(read_arguments(pid)).split()
+    return [path for option, path in zip(words, words[1:]) if option == _get_file_option(unit)]
+
+
+def _get_file_option(unit: str) -> str:
+    return "-c" if unit == "nginx" else "-f"
+
+
+def _run_config_test(run: Run, unit: str, program: str, files: Sequence[str], *, is_running: bool) -> str:
+    """Return the error of the test, or ''. Without ``files``, it tests the main file of the package."""
+    if not all(map(os.path.isabs, files)):
+        return f"{NO_RESULT}: {unit} was started with a relative path"
+    command = list(TEST_COMMANDS[unit])
+    if files:
+        command = [word for word in command if word not in ("-f", _MAIN_FILES[unit])]
+        command += [word for path in files for word in (_get_file_option(unit), path)]
+    main_files = files or [_MAIN_FILES[unit]]
+    root = os.path.dirname(main_files[0] if unit == "nginx" else _MAIN_FILES[unit].replace("/conf/", "/"))
+    reasons = [describe_unsafe_command([program]), *(describe_unsafe_config(path, root, {}) for path in main_files)]
+    if reason := next(filter(None, reasons), ""):
         return f"{NO_RESULT}: it runs as root, and {reason}"
-    code, output, error_output = run(["timeout", str(_TIMEOUT_S), *TEST_COMMANDS[unit]])
+    if unit == "nginx":
+        try:
+            paths = list_config_paths(main_files[0], root)
+            return _describe_result(*run_nginx_test([program, *command[1:]], paths, _TIMEOUT_S))
+        except TimeoutError as error:
+            return f"{NO_RESULT}: {error}"
+        except HostError as error:
+            # A stopped nginx has no workers that the plain test could harm.
+            if is_running:
+                return f"{NO_RESULT}: {error}"
+    return _describe_result(*run(["timeout", str(_TIMEOUT_S), *command]))
+
+
+def _describe_result(code: int, output: str, error_output: str) -> str:
+    if code == _TIMED_OUT:
+        return f"{NO_RESULT}: it took more than {_TIMEOUT_S} s"
     return (" ".join((error_output or output).split())[-400:] or NO_RESULT) if code else ""

@@ -72,12 +72,27 @@ def test_another_program_must_not_have_the_port(standbys: list[tuple[str, str]],
     assert [finding.level for finding in list_findings([SERVICE_PORT], facts)] == levels
 
 
-def test_a_running_service_that_would_not_start_again_is_a_warning(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize("unit", ["nginx", "haproxy"])
+@pytest.mark.parametrize(
+    ("result", "levels", "gaps"),
+    [
+        ((0, "", ""), [], 0),
+        ((1, "", BROKEN), ["high"], 0),
+        ((1, "", MISSING), ["high"], 0),
+        ((1, "", "bind() to 192.0.2.10:80 failed (99: Cannot assign requested address)"), ["medium"], 0),
+        ((124, "", "a warning before the timeout"), [], 1),
+    ],
+)
+def test_a_running_service_has_to_be_able_to_start_again(
+    monkeypatch: pytest.MonkeyPatch, unit: str, result: tuple[int, str, str], levels: list[str], gaps: int
+) -> None:
     monkeypatch.setattr("shutil.which", lambda name: f"/usr/sbin/{name}")
     monkeypatch.setattr(service_config, "describe_unsafe_command", lambda *_arguments: "")
     monkeypatch.setattr(service_config, "describe_unsafe_config", lambda *_arguments: "")
-    facts = build_facts("x", [Member(host="n0", pid=7, services=["haproxy", "nginx"])])
+    monkeypatch.setattr(service_config, "run_nginx_test", lambda *_arguments: result)
+    facts = build_facts("x", [Member(host="n0", pid=7, services=[unit], may_get_files=True)])
     facts.machines["n0"]["restart_errors"] = service_config.find_restart_errors(
-        lambda command: (0, "", "") if command[0] == "systemctl" else (1, "", BROKEN), ["haproxy", "nginx"]
+        lambda command: (0, "", "") if command[0] == "systemctl" else result, [unit]
     )
-    assert [(entry.subject, entry.level) for entry in list_findings([SERVICE_CONFIG], facts)] == [("haproxy", "medium")]
+    results = apply_rules([SERVICE_CONFIG], facts)
+    assert ([finding.level for finding in results.findings], len(results.not_checked)) == (levels, gaps)

@@ -42,6 +42,14 @@ def _list_started_elsewhere(facts: AnyFacts) -> set[str]:
     }
 
 
+def _judge_restart(host: str, unit: str, error: str) -> Outcome:
+    """Return what the test of a running service means. It may get a missing address with the VIP."""
+    if error.startswith(NO_RESULT):
+        return NotChecked(f"{unit} runs, and {error}", host)
+    text = f"{unit} runs, but would not start again: {error}"
+    return Finding(host, text, subject=unit, level="medium" if _LACKS_ADDRESS.search(error) else None)
+
+
 def _check_config_tests(facts: AnyFacts) -> Iterator[Outcome]:
     errors: dict[str, dict[str, str]] = {}
     able: dict[str, list[str]] = {}
@@ -49,8 +57,7 @@ def _check_config_tests(facts: AnyFacts) -> Iterator[Outcome]:
     for member in facts.running:
         for unit, error in facts.machines[member.host]["restart_errors"].items():
             if unit in member.services and unit not in foreign:
-                text = f"{unit} runs, but would not start again: {error}"
-                yield Finding(member.host, text, subject=unit, level="medium")
+                yield _judge_restart(member.host, unit, error)
         for unit, error in facts.machines[member.host]["config_tests"].items():
             if unit not in member.services or unit in foreign:
                 continue
