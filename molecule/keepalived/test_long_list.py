@@ -5,6 +5,8 @@
 from __future__ import annotations
 
 import re
+import time
+from pathlib import Path
 
 import pytest
 from steadfast_lists import Cluster
@@ -138,3 +140,31 @@ def test_a_node_that_was_set_up_by_hand_is_taken_over_only_with_consent(cluster:
     assert state["config_file"] == "/etc/keepalived/keepalived.conf"
     assert state["held_here"] == ["VI_1"]
     cluster.run_molecule("verify")
+
+
+def test_verify_finds_a_broken_file_of_a_running_nginx_and_changes_no_owner(cluster: Cluster) -> None:
+    cluster.play("broken_nginx.yml")
+
+
+def test_a_lost_interface_is_found_and_repaired(cluster: Cluster) -> None:
+    cluster.play("lost_interface.yml")
+
+
+@pytest.mark.parametrize("answering", ["node2", "client"], ids=["mac_of_the_dead_node", "own_mac"])
+def test_a_power_loss_moves_the_vip_on_a_network_that_answers_arp(cluster: Cluster, answering: str) -> None:
+    hosts = cluster.hosts
+    vip = hosts["node2"].check_output("awk '/steadfast-arp-check/ {print $6}' /etc/keepalived/keepalived.conf")
+    wait_for_vip = f"timeout 30 sh -c 'until ip address | grep -F {vip}/; do sleep 0.05; done'"
+    hosts["node2"].check_output(wait_for_vip)
+    mac = hosts[answering].check_output("cat /sys/class/net/eth0/address")
+    program = Path(__file__).with_name("answer_arp.py").read_text(encoding="utf-8")
+    hosts["client"].check_output("systemd-run --unit answer-arp python3 -c %s %s %s", program, vip, mac)
+    hosts["client"].check_output("timeout 30 sh -c 'until journalctl -u answer-arp | grep ready$; do sleep 0.1; done'")
+    cluster.lab.power_off("node2")
+    started = time.monotonic()
+    hosts["node1"].check_output(wait_for_vip)
+    seconds = time.monotonic() - started
+    hosts["client"].check_output("systemctl stop answer-arp")
+    cluster.lab.power_on("node2")
+    # Three intervals and the skew. After a single failure of the check, it would take two more.
+    assert seconds < 4.5

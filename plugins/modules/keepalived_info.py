@@ -209,6 +209,16 @@ machine:
   description: See C(Machine) in C(plugins/module_utils/catalogue/facts.py).
   type: dict
   returned: with the part V(machine)
+lost_interfaces:
+  description: Each instance that has no socket on its interface although that is up, with the name of the interface.
+  type: dict
+  returned: always
+  sample: {web: eth0}
+arp_checks:
+  description: For each instance in the file, whether it has C(arp_check).
+  type: dict
+  returned: always
+  sample: {web: true}
 failed_scripts:
   description: The checks without a weight that fail. Only those of an instance in the state fault.
   type: list

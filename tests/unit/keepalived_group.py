@@ -58,7 +58,7 @@ def make_idle(name: str, network: str = "192.0.2", interface: str = "eth0") -> d
         "problems": ["keepalived.service does not run"], "offers": [], "manual_stop": "",
         "standby_offers": [], "is_drained_by_move": False, "preempting": [], "unit": "keepalived.service",
         "instance": "", "error": "", "holds": [], "checked_names": [], "config_id": name,
-        "binary": "/usr/sbin/keepalived", "version": "2.2.7", "files": None,
+        "binary": "/usr/sbin/keepalived", "version": "2.2.7", "files": None, "lost_interfaces": {}, "arp_checks": {},
     }  # fmt: skip
 
 
@@ -133,6 +133,7 @@ class Group:
         )  # fmt: skip
         state = self.states[name]
         state["files"] = self._describe_files(name, self._parse(name, content), content, "salt")
+        state["arp_checks"] = {key: checks.has_arp_check(self._parse(name, content), key) for key in instances}
         state["parts"] = ["files", "runtime"]
         for entries in state["interfaces"].values():
             entries[:] = [entry for entry in entries if not entry.get("is_vip")]

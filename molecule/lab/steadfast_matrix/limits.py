@@ -52,15 +52,6 @@ LIMITS: Sequence[Limit] = (
     ),
     Limit(
         "keepalived",
-        ("daemon-freeze/serving", "partition/serving", "partition/idle"),
-        "VRRP cannot tell a master that is dead from one whose adverts do not arrive, "
-        "so the backup becomes a second master.",
-        "checks",
-        "Set `arp_check: true` in the instance: the backup then waits while another machine answers for the VIP.",
-        {"keepalived_instances": [{**_INSTANCE, "arp_check": True}]},
-    ),
-    Limit(
-        "keepalived",
         ("service-kill/serving", "service-kill/idle"),
         "A health check only moves the VIP. A killed nginx stays down until you start it. "
         "So no node can take over, and the drill fails.",

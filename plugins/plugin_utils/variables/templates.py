@@ -76,6 +76,8 @@ class Renderer:
         search_path = [str(ROLES / template.role), *self._search_path, str(ROLES / "cluster")]
         lookup = lookup_loader.get("ansible.builtin.template", loader=self._loader, templar=self._templar)
         defaults = {key: value for key, value in template.former_defaults.items() if self._variables.get(key) is None}
+        for variable, switches in template.entry_switches.items():
+            defaults[variable] = [{**entry, **switches[entry["name"]]} for entry in self._variables[variable]]
         try:
             [output] = lookup.run(
                 [source],

@@ -127,9 +127,9 @@ argument_specs:
             description: Seconds that a node waits before it preempts.
           arp_check:
             type: bool
-            default: false
-            description: A node that hears no adverts does not become master while another machine answers ARP for the first IPv4 address.
-              Leave it off where the network answers ARP for dead machines.
+            description: A node that hears no adverts does not become master while a living machine has the first IPv4 address.
+              By default, a running instance keeps its setting. A new one gets true, unless it has C(cloud_address), a virtual MAC,
+              or an C(advert_interval) below 1.
           firewall_check:
             type: bool
             default: false

@@ -13,7 +13,7 @@ import pytest
 from steadfast_matrix.cells import IDLE, SYSTEMS, list_cells, list_loaded_cells
 from steadfast_matrix.cluster import SharedCluster, make_example
 from steadfast_matrix.judge import list_failures
-from steadfast_matrix.limits import LIMITS, find_limit, list_all_cells
+from steadfast_matrix.limits import LIMITS, Limit, find_limit, list_all_cells
 from steadfast_matrix.page import PAGE, README, format_range, format_result, render_page, render_readme
 from steadfast_matrix.play import _list_arguments
 from steadfast_matrix.records import RECORDS, Record, Step, load_records, save_record
@@ -66,7 +66,9 @@ def test_each_rule_fails_a_cell(changes: dict[str, object], failure: str) -> Non
     assert "FAILED" in format_result(POWER, record)
 
 
-def test_a_limit_excuses_the_outage_but_not_a_green_verify_and_not_the_remedy() -> None:
+def test_a_limit_excuses_the_outage_but_not_a_green_verify_and_not_the_remedy(monkeypatch: pytest.MonkeyPatch) -> None:
+    limit = Limit("keepalived", [LIMITED.name], "why", "remedy", "advice")
+    monkeypatch.setattr("steadfast_matrix.limits.LIMITS", [limit])
     record = make_record(steps=[LASTING], verify_during=RED)
     assert list_failures(LIMITED, record) == []
     assert list_failures(replace(LIMITED, remedy=find_limit(LIMITED).remedy), record)

@@ -36,6 +36,8 @@ class Template(Generic[ComputedT]):
     is_parsed: bool = True
     #: Variable whose default has become null -> its former default. Users' copies of the former template print it.
     former_defaults: Mapping[str, object] = field(default_factory=dict, hash=False)
+    #: Switches whose default depends on the running cluster: a list variable -> the name of each entry -> its switches.
+    entry_switches: Mapping[str, Mapping[str, Mapping[str, bool]]] = field(default_factory=dict, hash=False)
     #: Changes the rendered text, also that of a user's template. It keeps the numbers of the lines.
     finish: Callable[[str], str] = str
 

@@ -51,8 +51,12 @@ class InstanceParams(TypedDict):
     priorities: dict[str, int]
     #: whether it tracks anything with a weight, also through a sync group
     is_weighted: bool
-    #: whether its checks need the addresses of the other members
+    #: whether a check other than ``arp_check`` needs the addresses of the other members
     needs_peers: bool
+    #: None if the inventory leaves it open, and the instance can have it
+    arp_check: Optional[bool]
+    #: without prefix lengths
+    addresses: list[str]
     has_ah: bool
     #: from ``options``, or ''
     mcast_src_ip: str
@@ -281,6 +285,8 @@ class State(DaemonState):
     not_primary: list[str]
     drop_rules: dict[str, DropRule]
     cloud_addresses: dict[str, CloudRoute]
+    lost_interfaces: dict[str, str]
+    arp_checks: dict[str, bool]
 
 
 class VrrpValues(TypedDict):
@@ -348,6 +354,8 @@ class Values(TypedDict):
     """The values that depend on several hosts."""
 
     conf: ConfValues
+    #: for the name of each entry of ``keepalived_instances``: whether it gets ``arp_check``
+    arp_checks: dict[str, bool]
     #: all known addresses of the members
     member_addresses: list[str]
     other_routers: list[OtherRouter]
@@ -373,6 +381,8 @@ class Config(TypedDict):
     user: str
     enabled: bool
     is_stopped_by_hand: bool
+    #: the interfaces that the running daemon uses again only after a restart
+    lost_interfaces: list[str]
     package: str
     #: as the package manager takes them, with the version
     packages: list[str]

@@ -158,7 +158,12 @@ def test_a_check_of_an_unknown_service_is_found() -> None:
 def test_a_unit_that_an_interrupted_run_has_written_needs_a_restart(loaded: str) -> None:
     old = systemd.add_revision(loaded)
     new = systemd.add_revision("Nice=2")
-    config: Any = {"conf": {"path": PATH}, "version": "", "drop_in": {"path": ["/nonexistent"], "content": new}}
+    config: Any = {
+        "conf": {"path": PATH},
+        "version": "",
+        "lost_interfaces": [],
+        "drop_in": {"path": ["/nonexistent"], "content": new},
+    }
     command = ["/bin/sh", "-c", "echo; read line"]
     environment = {systemd.REVISION: systemd.parse_revision(old)}
     with subprocess.Popen(command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as daemon:
@@ -172,7 +177,12 @@ def test_a_unit_that_an_interrupted_run_has_written_needs_a_restart(loaded: str)
 def test_a_unit_that_an_interrupted_run_has_repaired_needs_a_restart(is_loaded: bool, tmp_path: Path) -> None:
     path = tmp_path / "steadfast.conf"
     path.write_text("Nice=2")
-    config: Any = {"conf": {"path": PATH}, "version": "", "drop_in": {"path": [str(path)], "content": "Nice=2"}}
+    config: Any = {
+        "conf": {"path": PATH},
+        "version": "",
+        "lost_interfaces": [],
+        "drop_in": {"path": [str(path)], "content": "Nice=2"},
+    }
     loaded_at = path.stat().st_mtime + (1 if is_loaded else -1)
     reasons = validate.list_restart_reasons(lambda _command: (0, "", ""), config, 0, PATH, loaded_at)
     assert reasons == ([] if is_loaded else [f"it has not loaded {path}"])

@@ -69,7 +69,7 @@ INSTANCE_EFFECTS: dict[str, tuple[Any, str]] = {
     "priorities": ({"n2": 200}, "n1 reload: web moves$"),
     "preempt": (False, RELOAD),
     "preempt_delay": (5, RELOAD),
-    "arp_check": (True, NEW_CHECK),
+    "arp_check": (False, RELOAD),
     "firewall_check": (True, NEW_CHECK),
     "health_checks": ([{"tcp": "80"}], NEW_CHECK),
     "cloud_address": ({"assign_command": "/bin/true"}, "n2 reload: nothing; n1 reload: nothing$"),

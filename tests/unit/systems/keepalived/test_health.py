@@ -105,8 +105,8 @@ def test_a_fault_is_told_with_its_check() -> None:
     text = "".join(f" VRRP Script = {n}\n   Weight = {weight}\n   Status = {status}\n" for n, weight, status in scripts)
     text = text.replace("   Weight", "   Script uid:gid = 0:0\n   Weight")
     with pytest.raises(HostError):
-        dump.parse_scripts(text)
-    failed = dump.parse_scripts(f"{text}------< Interfaces >------\n").failed
+        dump.parse_details(text)
+    failed = dump.parse_details(f"{text}------< Interfaces >------\n").failed
     assert failed == {"chk_nginx": "root", "chk_load": "root"}
     assert list_problems(make_state("fault", failed_scripts=["chk_nginx"])) == [
         "web is in state fault: the check chk_nginx fails"
@@ -117,7 +117,7 @@ def test_a_fault_is_told_with_its_check() -> None:
 def test_a_check_that_has_not_run_has_not_failed(init_state: str, has_failed: bool) -> None:
     """These are the words of keepalived 2.2.7."""
     text = f" VRRP Script = chk\n   Init state = {init_state}\n   Status = BAD\n   Script uid:gid = 0:0\n"
-    assert ("chk" in dump.parse_scripts(f"{text}------< Interfaces >------\n").failed) == has_failed
+    assert ("chk" in dump.parse_details(f"{text}------< Interfaces >------\n").failed) == has_failed
 
 
 def test_a_node_that_waits_for_a_silent_master_is_at_rest_but_the_group_is_not_healthy() -> None:

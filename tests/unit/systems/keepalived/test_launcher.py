@@ -140,10 +140,9 @@ def test_a_dropped_check_is_found_and_does_not_stop_the_repair(
     group = Group(2, **VARIABLES).start()
     names = ["bare", "unit", "arp_check_web", "firewall_check_web", *([] if is_dropped else ["own"])]
     text = "".join(f" VRRP Script = {name}\n   Insecure = no\n" for name in names) + "------< Interfaces >------\n"
-    monkeypatch.setattr(state, "request_scripts", lambda *_: dump.parse_scripts(text))
     monkeypatch.setattr(state, "request_misc_programs", lambda *_: [] if is_dropped else ["/opt/misc"])
     node: Any = group.states["n2"]
-    state._add_checks(node, parse(group.running["n2"]))
+    state._add_checks(node, parse(group.running["n2"]), dump.parse_details(text))
     outcome = apply_rules(results.RULES, collect_facts(KEEPALIVED, group.states))
     wanted = [("check-dropped", "own"), ("check-dropped", "MISC_CHECK")] if is_dropped else []
     assert sorted((finding.rule, finding.subject) for finding in outcome.findings) == sorted(wanted)
@@ -155,7 +154,6 @@ def test_the_checks_of_an_interrupted_trial_count_as_not_checked(
 ) -> None:
     group = Group(2).start()
     monkeypatch.setattr(state, "TRIAL_FILE", str(tmp_path))
-    monkeypatch.setattr(state, "request_scripts", lambda *_: dump.Scripts([], {}))
     node: Any = group.states["n2"]
-    state._add_checks(node, parse(group.running["n2"]))
+    state._add_checks(node, parse(group.running["n2"]), dump.Details(["arp_check_web"], {}, {}))
     assert node["not_checked"] == ["a run has not seen the result of its new checks. Run the playbook again"]

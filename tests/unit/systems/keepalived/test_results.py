@@ -37,7 +37,7 @@ def start(**keys: Any) -> Group:
 def read(group: Group, host: str, failed: str = "", **result: object) -> Any:
     """Return the state of a node whose only script has this result."""
     document = parse(group.running[host])
-    (call,) = calls.list_calls(document)
+    (call,) = (call for call in calls.list_calls(document) if call.section.value != "arp_check_web")
     if result:
         Path(call.result_path).write_text(json.dumps(result))
     state: Any = group.states[host]
@@ -56,7 +56,7 @@ def test_checks_reach_the_reader_as_they_were_written_and_have_no_privileges() -
     document = parse(Group(2, instances=instances, script_user="root").render())
     assert checks.list_pages(document, "web") == [URL]
     assert checks.list_checked_ports(document, "web") == [80, 5432]
-    call = calls.list_calls(document)[2]
+    call = calls.list_calls(document)[-1]
     assert (call.command, call.user, call.options["peers"]) == (["/bin/x", '"$a" #', ""], "nobody", "192.0.2.11")
     assert call.options["drain"] == checks.find_maintenance_file(document) != ""
     bounds = timing.compute_failover_bounds({"keepalived_instances": instances}, ["n1", "n2"])["web"]

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 from module_utils.systems.keepalived.config.runner.records import RESULTS_DIR
 from node_programs import install_keepalived_programs
+from pipeline_run import ROOT
 
 pytestmark = pytest.mark.needs_root
 
@@ -137,11 +138,37 @@ def test_only_a_node_that_drops_its_input_fails(tmp_path: Path, node: str, rule:
     assert play(tmp_path, f"{check}; {node} nft '{rules}'; {check}") == f"0 {code}"
 
 
-@pytest.mark.slow
-def test_a_network_that_answers_all_arp_does_not_prevent_a_failover(tmp_path: Path) -> None:
-    check = "./steadfast-arp-check eth0 51 0.1 192.0.2.10 eth0; echo $?"
-    script = f"for a in 10/32 0/24; do peer ip route add local 192.0.2.$a dev eth0; {check}; done"
-    assert play(tmp_path, script) == "1 0"
+ARP_CHECK = "./steadfast-arp-check eth0 51 0.5 192.0.2.10 eth0"
+HOLD = "peer ip address add 192.0.2.10/24 dev eth0;"
+DROP = "nft 'add table t; add chain t c { type filter hook input priority 0; policy drop; }';"
+ANSWER = f"""
+answer() {{ peer "$PYTHON" {ROOT}/molecule/keepalived/answer_arp.py 192.0.2.10 $1 >ready & }}
+wait_until_ready() {{ until [ -s ready ]; do sleep 0.1; done; }}
+"""
+
+
+@pytest.mark.parametrize(
+    ("script", "code"),
+    [
+        pytest.param("", "0", id="nobody_has_the_vip"),
+        pytest.param(HOLD, "1", id="frozen_daemon"),
+        pytest.param(f"{HOLD} (sleep 0.8; peer ip address del 192.0.2.10/24 dev eth0) &", "0", id="restarted_daemon"),
+        pytest.param(f"{HOLD} {DROP}", "1", id="this_node_drops_its_input"),
+        pytest.param(f"{HOLD} peer {DROP} while sleep 0.1; do peer {ARP_CHECK}; done &", "1", id="holder_drops_ours"),
+        pytest.param(f"{ANSWER} answer $(peer cat /sys/class/net/eth0/address); wait_until_ready;", "0", id="proxy"),
+        pytest.param(f"{ANSWER} answer 02:00:00:00:00:99; wait_until_ready;", "0", id="mac_of_a_dead_node"),
+        pytest.param(
+            f"{ANSWER} answer 02:00:00:00:00:99; wait_until_ready; while :; do peer {ARP_CHECK}; done &",
+            "0",
+            id="another_backup_asks_too",
+        ),
+        pytest.param(
+            HOLD + ADVERTS.replace("112).sendto(", "51).sendto(bytes(24) + "), "0", id="adverts_with_a_header"
+        ),
+    ],
+)
+def test_only_a_living_holder_without_adverts_fails_the_arp_check(tmp_path: Path, script: str, code: str) -> None:
+    assert play(tmp_path, f"{script} {ARP_CHECK} 192.0.2.12; echo $?") == code
 
 
 @pytest.mark.slow

@@ -275,7 +275,8 @@ def test_the_example_does_what_the_tutorial_does() -> None:
         assert find_block(text, "vrrp_instance VI_1")[:-1] == [
             f"state {role}", "interface ens33", "virtual_router_id 51", "version 2", f"priority {priority}",
             "advert_int 1", ("authentication", ["auth_type PASS", "auth_pass aminglin"]),
-            ("virtual_ipaddress", ["192.168.188.100"]), "promote_secondaries", ("track_script", ["chk_nginx"]),
+            ("virtual_ipaddress", ["192.168.188.100"]), "promote_secondaries",
+            ("track_script", ["chk_nginx", "arp_check_VI_1"]),
         ]  # fmt: skip
         assert find_block(text, "vrrp_script chk_nginx") == [
             "script /usr/libexec/keepalived/steadfast-check nginx.service",
@@ -305,4 +306,4 @@ def test_the_arp_check_is_tracked_and_runs_as_root() -> None:
     assert ("track_script", ["arp_check_web"]) in find_block(text, "vrrp_instance web")
     script, *settings = find_block(text, "vrrp_script arp_check_web")
     assert f"steadfast-arp-check eth0 {WEB['virtual_router_id']} 1 {VIP} eth0" in script
-    assert settings == ["interval 1", "timeout 3", "user root"]
+    assert settings == ["interval 1", "timeout 10", "user root"]

@@ -11,6 +11,7 @@ from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
 from ....pipeline.errors import group_by_message, suggest
 from ....pipeline.refusal import RefusalError, require_acceptance
+from ..config.arp_check import list_arp_warnings
 from ..config.routers import Router, get_location, is_same_segment, list_vips
 from ..config.values import NOT_A_FREE_ADDRESS
 from ..rules.instances import ROUTER_ID_SHARED
@@ -37,7 +38,8 @@ def check_configs(cluster: KeepalivedCluster) -> list[str]:
             [*findings, *check_understood(cluster)], cluster.request.acceptance, group_by_message(errors)
         )
     require_acceptance(check_understood(cluster), cluster.request.acceptance)
-    return list(dict.fromkeys(warning for params in cluster.params.values() for warning in params["warnings"]))
+    warnings = [warning for params in cluster.params.values() for warning in params["warnings"]]
+    return list(dict.fromkeys([*warnings, *list_arp_warnings(cluster)]))
 
 
 def check_understood(cluster: KeepalivedCluster) -> list[Finding]:

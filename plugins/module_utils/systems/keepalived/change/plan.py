@@ -252,9 +252,17 @@ def _check_order(cluster: KeepalivedCluster) -> list[Finding]:
             "restarts, one node at a time"
         )
         return [RESTARTS_ALL.refuse("", text, "Make them in two runs. If you accept this, all nodes restart at once")]
-    return vips.check_takeover(
-        restarts, _get_held_instances(cluster), list_ready_nodes(cluster.states), list_replicas(cluster.states)
-    )
+    ready = [*list_ready_nodes(cluster.states), *_list_repaired_standbys(cluster)]
+    return vips.check_takeover(restarts, _get_held_instances(cluster), ready, list_replicas(cluster.states))
+
+
+def _list_repaired_standbys(cluster: KeepalivedCluster) -> list[str]:
+    """Return the nodes that get a lost interface back before a master restarts. The run stops unless they are ready."""
+    return [
+        host
+        for host, state in cluster.states.items()
+        if state["lost_interfaces"] and not state["held_here"] and not state["is_in_maintenance"]
+    ]
 
 
 def _list_remaining_instances(cluster: KeepalivedCluster, host: str) -> list[str]:

@@ -222,6 +222,7 @@ def list_restart_reasons(run: Run, config: Config, pid: int, config_file: str, l
     elif read_text(drop_in) == config["drop_in"]["content"] and is_written_since(drop_in, loaded_at):
         # An interrupted run may have repaired an edit by hand, which leaves the revision as it was.
         reasons.append(f"it has not loaded {drop_in}")
+    reasons += [f"it has lost the interface {name}" for name in config["lost_interfaces"]]
     if config["version"] and config["version"] not in (versions := packages.read_versions(run, config["package"])):
         reasons.append(f"version {config['version']} is wanted, {versions[0] if versions else 'another'} is installed")
     return reasons

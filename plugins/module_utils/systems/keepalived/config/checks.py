@@ -28,7 +28,7 @@ _FIREWALL_CHECK_S = 2.6
 _NOTICE_S = 0.4
 #: the settings of a check that can make it fail on a healthy node
 _CHECK_SETTINGS = ("script", "user", "timeout", "process", "quorum", "quorum_max", "file", "neighbor_ip", "source_ip")
-_PEER_ARGUMENTS = re.compile(r" source=.*?(?= -- )|(steadfast-firewall-check|steadfast-arp-check(?: \S+){5}) .*")
+_PEER_ARGUMENTS = re.compile(r" source=.*?(?= -- )|(steadfast-firewall-check) .*")
 
 
 def list_sections(document: Document, instance: str) -> list[Statement]:
@@ -47,6 +47,11 @@ def find_maintenance_file(document: Document) -> str:
     """Return the file that drains the node while it exists; '' without such a switch."""
     switches = [entry for entry in find_all(document.statements, "track_file") if entry.value == _MAINTENANCE_SWITCH]
     return get_value(switches[0].block, "file") if switches else ""
+
+
+def has_arp_check(document: Document, instance: str) -> bool:
+    """Return whether an instance tracks its own ``arp_check``."""
+    return any(call.section.value == ARP_CHECK + instance for call in list_tracked_calls(document, instance))
 
 
 def find_unchecked_instances(document: Document) -> list[str]:
@@ -76,7 +81,8 @@ def describe_checks(document: Document, instance: str) -> set[str]:
     script_user = get_value(merge_blocks(document.statements, "global_defs"), "script_user")
     for keyword in (*TRACK_DEFINITIONS, "track_interface"):
         for name in {entry.keyword for section in sections for entry in merge_blocks(section.block, keyword)}:
-            if name.startswith(CLOUD_ADDRESS):
+            # These never fail on a master.
+            if name.startswith((CLOUD_ADDRESS, ARP_CHECK)):
                 continue
             blocks = [
                 entry

@@ -7,7 +7,7 @@ from __future__ import annotations
 import ipaddress
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TypedDict, Union
+from typing import Optional, TypedDict, Union
 
 from ....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors, suggest
 from ....pipeline.inventory.members import check_members
@@ -15,6 +15,7 @@ from ....pipeline.types import HostInput, Variables, select_keys
 from ....pipeline.variables.cloud_address import check_cloud_address
 from ....pipeline.variables.health_checks import check_health_checks
 from ..types import InstanceParams, Params, RoleParams
+from .arp_check import parse_arp_check
 from .calls import EVENTS
 from .errors import check_advert_interval
 from .routers import PASSWORD_BYTES
@@ -57,10 +58,13 @@ def parse_params(host_input: HostInput) -> Params:
     errors += [error for name in ("packages", "script_user") if not variables[name] for error in _report_empty(name)]
     raise_errors(errors)
     raise_errors(_check_sections(variables))
+    has_dynamic_interfaces = bool(variables["global_options"].get("dynamic_interfaces"))
     instances = []
     for instance in variables["instances"]:
         groups = [group for group in variables["sync_groups"] if instance["name"] in group["instances"]]
-        instances.append(parse_instance(instance, is_weighted=has_weighted_check([instance, *groups], variables)))
+        is_weighted = has_weighted_check([instance, *groups], variables)
+        arp_check = parse_arp_check(instance, has_dynamic_interfaces=has_dynamic_interfaces)
+        instances.append(parse_instance(instance, is_weighted=is_weighted, arp_check=arp_check))
     vips = [
         _parse_address(f"keepalived_instances {instance['name']}", entry["ip"])
         for instance in variables["instances"]
@@ -80,13 +84,15 @@ def parse_params(host_input: HostInput) -> Params:
         "needs_curl": any("url" in check for entry in variables["instances"] for check in entry["health_checks"]),
         "services": [script["service"] for script in variables["scripts"] if script.get("service")],
         "sysctl": {name: str(value) for name, value in variables["sysctl"].items()},
-        "has_dynamic_interfaces": bool(variables["global_options"].get("dynamic_interfaces")),
+        "has_dynamic_interfaces": has_dynamic_interfaces,
         "secrets": [part for password in passwords if password for part in (password, password[:PASSWORD_BYTES])],
         "warnings": list(_find_warnings(variables)),
     }
 
 
-def parse_instance(instance: Variables, *, is_weighted: bool = False) -> InstanceParams:
+def parse_instance(
+    instance: Variables, *, is_weighted: bool = False, arp_check: Optional[bool] = False
+) -> InstanceParams:
     """Return an entry of ``keepalived_instances``, also one without the role's defaults. Raises ValidationError."""
     where = f"keepalived_instances {instance.get('name')}"
     entries = instance.get("addresses") or ()
@@ -110,7 +116,9 @@ def parse_instance(instance: Variables, *, is_weighted: bool = False) -> Instanc
         "preferred": instance.get("preferred") or "",
         "priorities": priorities,
         "is_weighted": is_weighted,
-        "needs_peers": any(instance.get(key) for key in ("arp_check", "firewall_check", "health_checks")),
+        "needs_peers": any(instance.get(key) for key in ("firewall_check", "health_checks")),
+        "arp_check": arp_check,
+        "addresses": addresses,
         "has_ah": (instance.get("auth") or {}).get("type") == "AH",
         "mcast_src_ip": str((instance.get("options") or {}).get("mcast_src_ip") or ""),
         "families": sorted({6 if ":" in address else 4 for address in addresses}) or [4],
@@ -187,8 +195,8 @@ def _check_commands(where: str, instance: ScriptedInstance) -> Iterator[str]:
     if not cloud:
         return
     yield from check_cloud_address(f"{where}, cloud_address", cloud)
-    if instance["arp_check"]:
-        yield f"{where}: a provider's network may answer ARP for a dead master. Remove arp_check or cloud_address"
+    if instance.get("arp_check"):
+        yield f"{where}: ARP does not show who has a provider's address. Remove arp_check or cloud_address"
 
 
 def _check_sections(variables: Variables) -> Iterator[str]:
@@ -204,9 +212,9 @@ def _check_sections(variables: Variables) -> Iterator[str]:
             yield f"{where}: virtual_router_id must be between 1 and 255, not {instance['virtual_router_id']}"
         problems = (check_advert_interval(instance["advert_interval"], entry) for entry in _list_versions(instance))
         yield from (f"{where}: {problem}" for problem in problems if problem)
-        if instance["arp_check"] and all(":" in entry["ip"] for entry in instance["addresses"]):
+        if instance.get("arp_check") and all(":" in entry["ip"] for entry in instance["addresses"]):
             yield f"{where}: arp_check needs an IPv4 address. Add one, or remove arp_check"
-        if instance["arp_check"] and instance["advert_interval"] < 1:
+        if instance.get("arp_check") and instance["advert_interval"] < 1:
             yield f"{where}: arp_check is too slow for an advert_interval below 1. Change one of them"
     names = [instance["name"] for instance in variables["instances"]]
     for group in variables["sync_groups"]:

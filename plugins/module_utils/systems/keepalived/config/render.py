@@ -41,7 +41,9 @@ def render_config(host: KeepalivedHost, render: Render) -> Config:
     def launch_commands(text: str) -> str:
         return add_launcher(text, format_launcher(text, params["script_dir"])) if host.state["has_selinux"] else text
 
-    conf = render(replace(CONF, finish=launch_commands), host.values["conf"], f"{params['config_dir']}/keepalived.conf")
+    switches = {name: {"arp_check": is_on} for name, is_on in host.values["arp_checks"].items()}
+    template = replace(CONF, entry_switches={"keepalived_instances": switches}, finish=launch_commands)
+    conf = render(template, host.values["conf"], f"{params['config_dir']}/keepalived.conf")
     conf["content"] = add_header(conf["text"], _hash_shared_part(conf, host), params["members"])
     raise_errors(
         f"keepalived_instances {name}: {conf['template']} leaves out {script['name']}. Copy the lines with "
@@ -73,6 +75,7 @@ def render_config(host: KeepalivedHost, render: Render) -> Config:
         "user": params["script_user"].split()[0],
         "enabled": params["enabled"],
         "is_stopped_by_hand": bool(host.state["manual_stop"]),
+        "lost_interfaces": sorted(set(host.state["lost_interfaces"].values())),
         "package": params["packages"][0],
         "packages": [
             pin_version(params["packages"][0], params["version"], host.state["os_family"]),

@@ -33,7 +33,6 @@ class ScriptedInstance(_Cloud):
     name: str
     virtual_router_id: int
     advert_interval: float
-    arp_check: bool
     health_checks: list[HealthCheck]
 
 

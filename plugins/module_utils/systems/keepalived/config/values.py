@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from ....host.network import Interfaces
 from ....pipeline.errors import ValidationError, raise_errors, suggest
 from ..types import InstanceParams, KeepalivedCluster, OtherRouter, Params, State, Values, VrrpValues
+from .arp_check import decide_arp_check
 from .params import parse_instance, parse_source_addresses
 from .script_blocks import add_peers
 
@@ -45,8 +46,12 @@ def compute_values(cluster: KeepalivedCluster) -> dict[str, Values]:
     values: dict[str, Values] = {}
     errors: list[str] = []
     for host, params in cluster.params.items():
+        arp_checks = {entry["name"]: decide_arp_check(entry, cluster.states) for entry in params["instances"]}
         try:
-            instances = {entry["name"]: _compute_blocks(entry, params, nodes) for entry in params["instances"]}
+            instances = {
+                entry["name"]: _compute_blocks(entry, params, nodes, has_arp_check=arp_checks[entry["name"]])
+                for entry in params["instances"]
+            }
         except ValidationError as error:
             errors += error.messages
             continue
@@ -56,6 +61,7 @@ def compute_values(cluster: KeepalivedCluster) -> dict[str, Values]:
         }
         values[host] = {
             "conf": {"instances": instances, "scripts": scripts},
+            "arp_checks": arp_checks,
             "member_addresses": member_addresses,
             "other_routers": other_routers,
             "salt": salt,
@@ -125,14 +131,16 @@ def _check_vips(params: Params, state: State) -> list[str]:
     ]
 
 
-def _compute_blocks(instance: InstanceParams, params: Params, nodes: Mapping[str, _Node]) -> list[VrrpValues]:
+def _compute_blocks(
+    instance: InstanceParams, params: Params, nodes: Mapping[str, _Node], *, has_arp_check: bool
+) -> list[VrrpValues]:
     """Return the values of this host's ``vrrp_instance`` blocks for one instance, one for each address family."""
     host = params["host"]
     priorities = compute_priorities(instance, list(nodes), params["priority_start"], params["priority_step"])
     # keepalived refuses a source address without peers.
     unicast_members = list(nodes) if instance["is_unicast"] and len(nodes) > 1 else []
     interface = _find_interface(instance, nodes[host])
-    peers = [node for node in nodes.values() if node.name != host and instance["needs_peers"]]
+    peers = [node for node in nodes.values() if node.name != host and (instance["needs_peers"] or has_arp_check)]
     blocks: list[VrrpValues] = []
     for family in instance["families"]:
         sources = {member: _find_source(instance, family, nodes[member], params["vips"]) for member in unicast_members}

@@ -12,10 +12,11 @@ import re
 import shutil
 import signal
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple, Optional, TypeVar
 
 from ....host.files import read_text
+from ....host.network import Link
 from ....host.process import HostError, Run
 from ....host.process_table import read_program
 from ....trust.commands import describe_unsafe_command
@@ -44,19 +45,21 @@ def request_dump(run: Run, pid: int, timeout_s: float) -> Optional[dict[str, Ins
     return _request_file(pid, int(output), "keepalived.json", timeout_s, parse_dump)
 
 
-class Scripts(NamedTuple):
-    """The ``vrrp_script`` blocks of a running daemon."""
+class Details(NamedTuple):
+    """What keepalived.data says of a running daemon, and the JSON dump does not."""
 
-    #: the names of those that it runs
+    #: the names of the ``vrrp_script`` blocks that it runs
     loaded: list[str]
     #: each that fails -> its user
     failed: dict[str, str]
+    #: each instance that has no socket for adverts -> its interface. For a virtual MAC, that is the one below it.
+    without_socket: dict[str, str]
 
 
-def request_scripts(pid: int, timeout_s: float) -> Optional[Scripts]:
-    """Return None without an answer. The JSON dump does not have the checks."""
+def request_details(pid: int, timeout_s: float) -> Optional[Details]:
+    """Return the checks and sockets of the daemon; None without an answer."""
     try:
-        return _request_file(pid, signal.SIGUSR1, "keepalived.data", timeout_s, parse_scripts)
+        return _request_file(pid, signal.SIGUSR1, "keepalived.data", timeout_s, parse_details)
     except (HostError, OSError):
         return None
 
@@ -113,16 +116,34 @@ def _request_file(
     return None
 
 
-def parse_scripts(text: str) -> Scripts:
-    """Return the checks in keepalived.data. Raises HostError."""
+def parse_details(text: str) -> Details:
+    """Return the checks and sockets in keepalived.data. Raises HostError."""
     if "------< Interfaces >------" not in text:
         raise HostError("keepalived.data is not complete")
     blocks = re.findall(r"(?m)^ VRRP Script = (.+)\n((?:   .*\n)*)", text)
     results = {name: lines for name, lines in blocks if not _HAS_NOT_RUN.search(lines)}
-    return Scripts(
+    return Details(
         [name for name, lines in blocks if "Insecure = yes" not in lines],
         {name: _find_user(lines) for name, lines in results.items() if "Status = BAD" in lines},
+        dict(_list_instances_without_socket(text)),
     )
+
+
+def _list_instances_without_socket(text: str) -> Iterator[tuple[str, str]]:
+    for block in re.split(r"(?m)^ VRRP Instance = ", text)[1:]:
+        lines = block.partition("\n------<")[0]
+        interface = re.search(r"(?m)^   Interface = (?:\S+ \w+ on )?([^\s,]+)", lines)
+        if interface and re.search(r"(?m)^   fd_in -1\b", lines):
+            yield lines.partition("\n")[0], interface[1]
+
+
+def find_lost_interfaces(details: Details, links: Iterable[Link]) -> dict[str, str]:
+    """Return instance -> its interface, where that is up and the daemon does not use it.
+
+    keepalived closes its sockets when an interface is deleted. Version 2.2.7 does not open them when it is back.
+    """
+    working = {link["ifname"] for link in links if "LOWER_UP" in link.get("flags", ())}
+    return {name: interface for name, interface in details.without_socket.items() if interface in working}
 
 
 def _find_user(lines: str) -> str:

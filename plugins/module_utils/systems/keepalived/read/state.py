@@ -27,10 +27,10 @@ from ..config.checks import (
     TRIAL_FILE,
     compute_delays,
     find_maintenance_file,
+    has_arp_check,
     list_checked_names,
     list_checked_ports,
     list_pages,
-    list_tracked_calls,
 )
 from ..config.header import Header, parse_header
 from ..config.options import read_options
@@ -42,7 +42,7 @@ from ..types import State
 from .config_test import check_present_file
 from .drop_rules import add_drop_rules
 from .dropped import find_dropped_misc_checks, find_dropped_scripts, list_misc_checks
-from .dump import request_dump, request_misc_programs, request_scripts
+from .dump import Details, find_lost_interfaces, request_details, request_dump, request_misc_programs
 from .files import describe_files
 from .lvs import add_paths, add_virtual_services
 from .results import add_results, ask_providers, describe_unwatched
@@ -198,11 +198,16 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
         "not_primary": [],
         "drop_rules": {},
         "cloud_addresses": {},
+        "lost_interfaces": {},
+        "arp_checks": {router["name"]: has_arp_check(document, router["name"]) for router in routers},
     }
     if not pid:
         return _Reading(state, document, header)
     state = _add_daemon_state(run, state, bool(routers or unreadable), neighbour_timeout_s)
-    _add_checks(state, document)
+    details = request_details(pid, _DUMP_TIMEOUT_S) if state["instances"] else None
+    _add_checks(state, document, details)
+    if details:
+        state["lost_interfaces"] = find_lost_interfaces(details, links)
     state["problems"] = list_problems(state)
     sockets = read_listeners(run) if state["instances"] else []
     for name, instance in sorted(state["instances"].items()):
@@ -211,18 +216,15 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
     return _Reading(state, document, header)
 
 
-def _add_checks(state: State, document: Document) -> None:
-    """Ask the daemon which checks it runs, and which of them fail."""
+def _add_checks(state: State, document: Document, details: Optional[Details]) -> None:
+    """Add which checks the daemon runs, and which of them fail."""
     if os.path.exists(TRIAL_FILE):
         state["not_checked"].append("a run has not seen the result of its new checks. Run the playbook again")
-    scripts = None
-    if any(list_tracked_calls(document, name) for name in state["instances"]):
-        scripts = request_scripts(state["pid"], _DUMP_TIMEOUT_S)
-        if scripts is None:
-            state["not_checked"].append("keepalived does not report the results of its checks")
-    add_results(state, document, scripts.failed if scripts and not state["is_in_maintenance"] else {})
-    if scripts:
-        state["script_failures"] += find_dropped_scripts(document, state["instances"], scripts.loaded)
+    if state["instances"] and details is None:
+        state["not_checked"].append("keepalived does not report its sockets and the results of its checks")
+    add_results(state, document, details.failed if details and not state["is_in_maintenance"] else {})
+    if details:
+        state["script_failures"] += find_dropped_scripts(document, state["instances"], details.loaded)
     if calls := list_misc_checks(document):
         programs = request_misc_programs(state["pid"], _DUMP_TIMEOUT_S)
         if programs is None:

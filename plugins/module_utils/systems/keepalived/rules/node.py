@@ -52,6 +52,9 @@ def find_faults(host: str, state: State) -> Iterator[Finding]:
     command = f"{_JOURNAL} {state['unit']}" if state["unit"] else ""
     if state["error"]:
         yield Finding(host, state["error"], command=command)
+    for name, interface in state["lost_interfaces"].items():
+        text = f"{name} neither hears nor sends adverts: keepalived has lost {interface}, which was created again"
+        yield Finding(host, text, subject=name, remedy="Run steadfast.ha.keepalived, or restart keepalived there")
     for failure in state["script_failures"]:
         if failure["kind"] == "starting" and not state["is_in_maintenance"]:
             text = f"the check {describe_failure(failure)} has not passed yet"

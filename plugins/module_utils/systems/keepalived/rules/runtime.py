@@ -99,10 +99,7 @@ def _check_readiness(facts: KeepalivedFacts) -> Iterator[Finding]:
         findings = [*find_faults(host, state), *check_standby(host, states)]
         if is_blocked_by_arp_check(state):
             text = "it hears no adverts, and waits because another machine answers for the VIP"
-            remedy = (
-                f"Check that keepalived works on the master. {_LET_VRRP_IN}. If the master is off, this network "
-                "answers ARP for dead machines: remove arp_check"
-            )
+            remedy = f"Check that keepalived works on the master. {_LET_VRRP_IN}"
             findings.append(Finding(host, text, remedy=remedy))
         for finding in findings:
             yield replace(finding, critical_hosts=() if len(ready) > 1 else None)
