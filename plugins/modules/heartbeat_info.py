@@ -96,6 +96,11 @@ unusable_units:
   description: Each unit of a service that this node could not start, to V(masked) or V(not-found).
   type: dict
   returned: if RV(running)
+answered_peers:
+  description: The addresses of peers for which the network answers ARP, if that would prevent a takeover.
+  type: list
+  elements: str
+  returned: if RV(running), with the part V(slow)
 boot_units:
   description: The units of services that start at boot by themselves.
   type: list

@@ -50,6 +50,32 @@ def test_an_interface_that_was_down_leaves_one_holder(cluster: Cluster, seconds:
 
 
 @pytest.mark.fault(
+    "An interface is deleted and created again, on the standby, on the holder or on both",
+    "The nodes hear each other again, one has each VIP, and the next failover works",
+)
+@pytest.mark.parametrize("names", ["n2", "n1", "n1 n2"])
+@pytest.mark.parametrize("medium", ["ucast eth0 10.77.0.1\nucast eth0 10.77.0.2", "mcast eth0 239.0.0.7 694 1 0"])
+def test_an_interface_that_is_created_again_is_used(cluster: Cluster, names: str, medium: str) -> None:
+    cluster.configure(f"n1 IPaddr::{VIP}/24/eth0 IPaddr::{VIP6}/64/eth0\n", media=medium)
+    cluster.start()
+    for name in names.split():
+        cluster.node(name).ip("link", "delete", "eth0")
+    time.sleep(2)
+    for name in names.split():
+        cluster.plug(cluster.node(name), int(name[1:]))
+    wait_for(lambda: cluster.n1.sees("n2", "active") and cluster.n2.sees("n1", "active"), "met", logs=cluster.logs)
+    wait_for(lambda: len(cluster.holders()) == len(cluster.holders(VIP6)) == 1, "one holder", logs=cluster.logs)
+    answers(cluster)
+    answers(cluster, VIP6)
+    [holder] = cluster.holders()
+    cluster.node(holder).kill()
+    cluster.node(holder).ip("link", "delete", "eth0")
+    wait_for(lambda: cluster.holders() == [cluster.other(holder).node_name], "taken over", logs=cluster.logs)
+    answers(cluster)
+    answers(cluster, VIP6)
+
+
+@pytest.mark.fault(
     "The switch forwards nothing until long after the start, and both nodes take the VIP",
     "One keeps it, and clients find it there",
 )

@@ -141,6 +141,7 @@ EXAMPLES: dict[str, Example] = {
     "running-configs-differ": in_status(cluster_hash="9"),
     "service-cannot-start": on_node(lambda state: state.update(unusable_units={"nginx": "masked"})),
     "service-starts-at-boot": on_node(lambda state: state.update(boot_units=["nginx.service"])),
+    "network-answers-arp": on_node(lambda state: state.update(answered_peers=["192.0.2.11"])),
     "monitoring-paused": in_status(monitoring_paused=True),
     # the shared rules
     "member-stopped": on_node(stop),

@@ -172,6 +172,8 @@ class RunningState(_NodeState, total=False):
     unusable_units: dict[str, str]
     #: the units of services that start at boot by themselves
     boot_units: list[str]
+    #: only with the part slow: the addresses of peers for which the network answers ARP
+    answered_peers: list[str]
     start_programs: list[StartPrograms]
     #: Only with the part files: the services that have no script, agent or unit, and the dead links of Linux-HA.
     missing_services: list[FindingData]

@@ -39,6 +39,7 @@ from ..config.status import (
 from ..rules.node import Expected, find_node_problems
 from ..types import MARK, ExpectedData, RunningState, State
 from . import linux_ha
+from .arp_answers import find_answered_peers
 from .boot_units import find_boot_units
 from .checks import add_checks, list_checks
 from .files import Places, describe_files
@@ -140,6 +141,8 @@ def read_state(
     }
     if daemon["running"] and not state["pid"]:
         state["pid"] = daemon["status"].get("pid", 0)
+    if "slow" in parts and daemon["running"] and loaded.configuration and not linux_ha_pid:
+        state["answered_peers"] = find_answered_peers(loaded.configuration, state["interfaces"])
     if "files" in parts:
         _add_files(node, state, directory, loaded)
     return state

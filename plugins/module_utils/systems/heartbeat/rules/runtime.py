@@ -11,12 +11,18 @@ from dataclasses import replace
 from ....catalogue.clients import are_all_served
 from ....catalogue.differences import number_digests
 from ....catalogue.finding import Finding, Level, NotChecked, Outcome, Value
+from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Rule
 from ..config.status import Status, get_holders, list_held_groups
 from ..types import HeartbeatFacts, HeartbeatRule
 from .node import NEVER_PASSED, Expected, judge_node, list_machine_alive_problems
 
 _SOURCE = "hbctl status, or cl_status(1)"
+_USE_PINGS = ValueAdvice(
+    "Let the nodes ping each other, and set heartbeat_network_answers_arp to true",
+    "heartbeat_network_answers_arp",
+    value=True,
+)
 
 
 def _list_statuses(facts: HeartbeatFacts) -> dict[str, Status]:
@@ -155,6 +161,12 @@ def _check_boot_units(facts: HeartbeatFacts) -> Iterator[Finding]:
         for unit in state.get("boot_units", ()):
             text = f"{unit} starts at boot, so after a reboot its service runs on two nodes"
             yield Finding(host, text, subject=unit, command=f"systemctl disable {unit}")
+
+
+def _check_arp_answers(facts: HeartbeatFacts) -> Iterator[Finding]:
+    for host, state in facts.runtimes.items():
+        for address in state.get("answered_peers", ()):
+            yield Finding(host, f"the network answers ARP in place of {address}", subject=address)
 
 
 def _check_pauses(facts: HeartbeatFacts) -> Iterator[Finding]:
@@ -316,6 +328,18 @@ RULES: Sequence[HeartbeatRule] = (
         consequence="After a reboot, it runs on two nodes",
         remedy="Disable its unit",
         source="the FAQ of Linux-HA",
+    ),
+    Rule(
+        "network-answers-arp",
+        "high",
+        "failover",
+        needs=["runtime", "slow"],
+        check=_check_arp_answers,
+        title="The network answers ARP for a peer",
+        consequence="A peer that is off looks alive, so its services are not taken",
+        remedy=_USE_PINGS.text,
+        advises=[_USE_PINGS],
+        source="an ARP probe to a MAC address that no machine has",
     ),
     Rule(
         "monitoring-paused",
