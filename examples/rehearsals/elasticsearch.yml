@@ -5,7 +5,6 @@
 # The file rehearsal.yml for the first example of docs/systems/elasticsearch.md. See docs/rehearse.md.
 addresses: {es1: 192.0.2.11, es2: 192.0.2.12, es3: 192.0.2.13}
 variables:
-  vault_elastic: stand-in-1
   elasticsearch_heap: 384m
   # Our tests cannot reach Elastic's repository. They take the archive of `molecule/lab/lab archive elasticsearch`, which needs the Java of Debian 13.
   # In place of these lines, you may write "package_sources: [artifacts.elastic.co]".

@@ -34,6 +34,7 @@
         - {name: Stop a node, at: node3, shell: systemctl stop elasticsearch}
         - name: Verify with the stopped node
           playbook: elasticsearch_verify
+          fails: true
           prints_once: "node3: elasticsearch.service was stopped by hand and stays stopped"
         - name: Change the unit of the stopped node
           playbook: elasticsearch

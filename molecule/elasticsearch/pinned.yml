@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A declared replica is missing. That fails if a filter is the cause, and passes if the other nodes are drained.
+# A declared replica is missing. A run fails if a filter is the cause. If the other nodes are drained, only verify fails.
 
 - name: Keep a replica unassigned
   hosts: elasticsearch
@@ -21,7 +21,8 @@
             - {method: PUT, path: _cluster/settings, body: {transient: {cluster.routing.allocation.exclude._name: "node2,node3"}}}
             - {method: PUT, path: pinned/_settings, body: {index.routing.allocation.require._name: null}}
             - {path: "_cluster/health?wait_for_no_relocating_shards=true&timeout=80s", pattern: yellow}
-        - {name: Verify with the drained nodes, playbook: elasticsearch_verify}
+        - {name: Run the role with the drained nodes, playbook: elasticsearch}
+        - {name: Verify with the drained nodes, playbook: elasticsearch_verify, fails: true}
         - name: End the drain
           requests:
             - {method: DELETE, path: pinned}

@@ -106,6 +106,21 @@
   ansible.builtin.import_playbook: client_login.yml
   vars: {scenario_record: before-upgrade}
 
+- name: Add Elastic's own line for the same repository
+  hosts: elasticsearch
+  gather_facts: false
+  tasks:
+    - name: Follow the vendor's page, and check that apt reads its sources
+      ansible.builtin.shell: |
+        set -eu
+        cp /srv/shared/repository/GPG-KEY-elasticsearch /usr/share/keyrings/elasticsearch-keyring.asc
+        for major in {{ scenario_major | int - 1 }} {{ scenario_major }}; do
+            echo "deb [signed-by=/usr/share/keyrings/elasticsearch-keyring.asc] $URL/packages/$major.x/apt stable main"
+        done >/etc/apt/sources.list.d/elastic.list
+        apt-get update --error-on=any
+      environment: {URL: "http://{{ hostvars.client.lab_addresses.service }}:8080/repository"}
+      changed_when: true
+
 - name: Watch an upgrade by apt
   ansible.builtin.import_playbook: ../lab/watch_begin.yml
   vars: {watch_id: package, watch_probe_options: "{{ scenario_probe_login }}"}

@@ -30,6 +30,14 @@
     <<: *secured
     elasticsearch_certificate_names: [search.example.test]
 
+- name: Add a new CA on the controller
+  ansible.builtin.import_playbook: steadfast.ha.elasticsearch_rotate
+  vars: {<<: *named, ha_secrets: ca}
+
+- name: Revoke the former CA
+  ansible.builtin.import_playbook: steadfast.ha.elasticsearch_rotate
+  vars: {<<: *named, ha_secrets: ca, ha_revoke: true}
+
 - name: Connect with the new name
   hosts: node1
   gather_facts: false

@@ -10,7 +10,6 @@ see ``steadfast_user.py``.
 
 from __future__ import annotations
 
-import base64
 import json
 import os
 import re
@@ -63,6 +62,7 @@ WORKLOADS: Mapping[str, tuple[str, str, Mapping[str, tuple[str, ...]]]] = {
         {"tomcat": ("app1", "app2"), "mod_jk": ("lb1", "lb2")},
     ),
 }
+ELASTICSEARCH_SECRETS = "/etc/steadfast-elasticsearch/secrets.json"
 _PAGES = {**EXAMPLES, **WORKLOADS}
 
 
@@ -302,18 +302,19 @@ def read_first_block(page: Path) -> str:
     return str(re.findall(r"(?s)```yaml\n(.*?)```", page.read_text(encoding="utf-8"))[0])
 
 
-def read_elasticsearch_password() -> str:
-    """Return the password of the user elastic in the example."""
-    return str(yaml.safe_load((HERE / "examples" / "elasticsearch.yml").read_text(encoding="utf-8"))["vault_elastic"])
+def read_elasticsearch_password(example: Example) -> str:
+    """Return the password of the user elastic, which the nodes of the example have generated."""
+    return str(json.loads(example.lab.execute(example.nodes[0], "cat", ELASTICSEARCH_SECRETS)[1])["password"])
 
 
 def format_elasticsearch_request(path: str, body: str = "") -> str:
     """Return a shell command by which a node of the example asks its Elasticsearch, and prints the answer."""
-    login = base64.b64encode(f"elastic:{read_elasticsearch_password()}".encode()).decode()
-    headers = {"Authorization": f"Basic {login}", "Content-Type": "application/json"}
     script = (
-        "import ssl, urllib.request as web\n"
-        f"request = web.Request('https://localhost:9200/{path}', {body.encode() or None!r}, {headers})\n"
+        "import base64, json, ssl, urllib.request as web\n"
+        f"login = 'elastic:' + json.load(open({ELASTICSEARCH_SECRETS!r}))['password']\n"
+        "login = base64.b64encode(login.encode())\n"
+        "headers = {'Authorization': b'Basic ' + login, 'Content-Type': 'application/json'}\n"
+        f"request = web.Request('https://localhost:9200/{path}', {body.encode() or None!r}, headers)\n"
         "print(web.urlopen(request, context=ssl._create_unverified_context()).read())"
     )
     return shlex.join(["python3", "-c", script])

@@ -15,4 +15,8 @@ from ..plugin_utils.runtime.no_log import Result, run_hidden
 class ActionModule(ActionBase):
     def run(self, tmp: Optional[str] = None, task_vars: Optional[Variables] = None) -> Result:
         result = super().run(tmp, task_vars)
-        return {**result, **run_hidden(self, self._task.action, self._task.args, task_vars or {})}
+        result = {**result, **run_hidden(self, self._task.action, self._task.args, task_vars or {})}
+        # Unlike the keyword no_log, this leaves an error readable.
+        if result.pop("has_secrets", False):
+            result["_ansible_no_log"] = True
+        return result

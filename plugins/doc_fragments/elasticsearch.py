@@ -16,7 +16,7 @@ options:
     type: str
     default: elastic
   password:
-    description: Its password.
+    description: Its password. By default the one that the role has generated, if the node has one.
     type: str
   service_name:
     description: Name of the systemd unit of the node, without C(.service).

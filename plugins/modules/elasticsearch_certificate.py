@@ -12,7 +12,7 @@ short_description: Create the CA of an Elasticsearch cluster, and the certificat
 version_added: 0.1.0
 description:
   - Keeps C(ca.crt) and C(ca.key) in a directory, with C(NAME.crt) and C(NAME.key) for each node. Valid files are
-    kept. Meant to run on the controller, with C(openssl).
+    kept. A C(.gitignore) there hides the keys from git. Meant to run on the controller, with C(openssl).
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
@@ -68,9 +68,11 @@ reasons:
   sample: ["it ends soon"]
 """
 
+from ansible_collections.steadfast.ha.plugins.module_utils.host.git import ignore_in_git, is_ignored_by_git
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.config.certificate import (
+    KEY_FILES,
     issue_certificate,
     list_renewal_reasons,
     rotate_certificate,
@@ -98,8 +100,11 @@ def main() -> None:
             rotate_certificate(**module.params, stage=stage)
         elif reasons and not module.check_mode:
             issue_certificate(**module.params)
-        module.exit_json(changed=bool(reasons), reasons=reasons)
-    except ValidationError as error:
+        is_exposed = not is_ignored_by_git(module.params["directory"], KEY_FILES)
+        if is_exposed and not module.check_mode:
+            ignore_in_git(module.params["directory"], KEY_FILES)
+        module.exit_json(changed=bool(reasons) or is_exposed, reasons=reasons)
+    except (ValidationError, OSError) as error:
         module.fail_json(msg=str(error))
 
 

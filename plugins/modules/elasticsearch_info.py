@@ -53,6 +53,18 @@ options:
   repository:
     description: If given, the elected master returns RV(contents). Empty for the only repository.
     type: str
+  repository_paths:
+    description: Internal. The snapshot directories. A new account gets the numeric id of their owner.
+    type: list
+    elements: str
+    default: []
+    version_added: 4.0.0
+  unreplicated_patterns:
+    description: Internal. Patterns of the indices that are meant to have no replica.
+    type: list
+    elements: str
+    default: []
+    version_added: 4.0.0
 """
 
 EXAMPLES = r"""
@@ -81,7 +93,8 @@ contents:
   type: dict
   returned: with O(repository), on the elected master
 unassigned:
-  description: Shards that lack a copy. C(kind) is V(moving), V(no place), V(blocked), V(version) or V(stuck).
+  description: Shards that lack a copy. C(kind) is V(moving), V(no place), V(blocked), V(version), V(given up)
+    or V(stuck).
   type: list
   elements: dict
   returned: always
@@ -112,6 +125,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.repositories import read_contents
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.state import read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.storage import read_accounts
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.rules import node as health
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import State
 
@@ -141,12 +155,15 @@ def main() -> None:
             "gate": {"type": "dict", "default": {}},
             "former_password": {"type": "str", "no_log": True},
             "repository": {"type": "str"},
+            "repository_paths": {"type": "list", "elements": "str", "default": []},
+            "unreplicated_patterns": {"type": "list", "elements": "str", "default": []},
             **FACTS_OPTIONS,
         },
         supports_check_mode=True,
     )
 
     def read(node: Node) -> State:
+        password = node.password
         node = choose_login(node, module.params["former_password"])
         is_accepted = module.params["expect"] == "healthy_or_stopped" and node.describe_manual_stop()
         parts = module.params["parts"]
@@ -155,7 +172,9 @@ def main() -> None:
             state = read_state(node, rules["nothing" if is_accepted else module.params["expect"]], wait_s, parts)
         if state["problems"] and module.params["fail_on_problems"]:
             raise ValidationError(*state["problems"])
-        state["has_former_password"] = node.password != (module.params["password"] or "")
+        state["has_former_password"] = node.password != password
+        state["accounts"] = read_accounts(node.service, module.params["repository_paths"])
+        state["unreplicated_patterns"] = module.params["unreplicated_patterns"]
         if module.params["repository"] is not None and list_served(state):
             state["contents"] = read_contents(node.client, module.params["repository"])
         state["is_leaving"] = module.params["expect"] == "nothing"

@@ -98,6 +98,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
     PREFIX,
     select_saved,
 )
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.config.view import Snapshot
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.api import Client, format_path
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import (
     LOGIN,
@@ -109,7 +110,6 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
     read_indices,
     read_snapshots,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import Snapshot
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.verbs import snapshots
 
 

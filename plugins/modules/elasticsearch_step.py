@@ -17,12 +17,15 @@ options:
   step:
     description: The step to run.
     type: str
-    choices: [validate, stage, test, stop, install, restore, finish, leave, objects, certificates, password]
+    choices: [validate, stage, test, stop, install, restore, finish, leave, objects, repositories, generate,
+      secrets, certificates, password]
     default: validate
   config: {description: The result of the step render., type: dict, required: true}
   arguments: {description: Arguments of the server until V(finish). For V(install)., type: str, default: ""}
   is_wiped: {description: Whether V(install) removes the data of the node., type: bool, default: false}
   texts: {description: "For V(certificates): CA, key and certificate.", type: list, elements: str, default: []}
+  stage: {description: "For V(generate) and V(secrets): the stage of a rotation.", type: str, default: ""}
+  secrets: {description: "For V(secrets): the result of V(generate).", type: dict}
   former_password: {description: The password that V(password) logs in with., type: str}
 """
 
@@ -37,18 +40,24 @@ RETURN = r"""
 validation: {description: See C(Validation) in C(types.py)., type: dict, returned: with step=validate}
 msg: {description: The result of the rollback., type: str, returned: with step=restore}
 differing: {description: The objects that differed., type: list, elements: str, returned: with step=objects}
+secrets: {description: For the other nodes. The output does not show them., type: dict, returned: with step=generate}
 """
 
 import os
 from collections.abc import Callable
+from dataclasses import replace
 from typing import TypedDict
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change import apply
+from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import raise_errors
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change import apply, secrets
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.objects import apply_objects
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.validate import validate_config
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.config.generated import Secrets
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import run_on_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.secrets import read_secrets
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.storage import verify_repositories
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import Validation
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.verbs import secret_change
 
@@ -61,6 +70,9 @@ class StepResult(TypedDict, total=False):
     validation: Validation
     #: the objects that had to be written
     differing: list[str]
+    secrets: Secrets
+    #: makes the action hide_arguments hide this result
+    has_secrets: bool
 
 
 def validate_files(module: NodeModule, node: Node) -> StepResult:
@@ -80,9 +92,10 @@ def run_test_node(module: NodeModule, node: Node) -> StepResult:
     return {"changed": False}
 
 
-def back_up_and_stop(_module: NodeModule, node: Node) -> StepResult:
+def back_up_and_stop(module: NodeModule, node: Node) -> StepResult:
     """Copy the files of the node for a rollback, and stop it."""
     apply.back_up_and_stop(node)
+    apply.give_keystore_to_root(node, module.params["config"])
     return {"changed": True}
 
 
@@ -116,15 +129,49 @@ def write_objects(module: NodeModule, node: Node) -> StepResult:
     return {"changed": bool(differences), "differing": differences}
 
 
+def check_repositories(_module: NodeModule, node: Node) -> StepResult:
+    """Let the server test that all nodes can write to its repositories."""
+    errors = verify_repositories(node.client)
+    raise_errors(f"snapshots into {name} would fail. Mount its storage on all nodes: {errors[name]}" for name in errors)
+    return {"changed": False}
+
+
+def generate_secrets(module: NodeModule, node: Node) -> StepResult:
+    """Generate the password and the CA that this node lacks, or make a stage of their rotation. Return them."""
+    is_changed = secrets.generate_secrets(node, module.params["config"], module.params["stage"])
+    return {"changed": is_changed, "secrets": read_secrets(node.service), "has_secrets": True}
+
+
+def import_secrets(module: NodeModule, node: Node) -> StepResult:
+    """Keep the generated secrets, and make the certificate of this node from them."""
+    config = module.params["config"]
+    stage = module.params["stage"]
+    secrets.write_secrets(node.service, module.params["secrets"])
+    if config["generation"]["has_ca"] and not stage:
+        secrets.install_certificate(node.service, config)
+    elif stage not in ("", "password"):
+        texts = secrets.issue_certificate(node.service, config, has_new_key=True)
+        secret_change.load_certificates(node, config, secrets.list_copies(config), texts)
+    return {"changed": True}
+
+
 def load_certificates(module: NodeModule, node: Node) -> StepResult:
     """Let the node use a new key and certificate, without a restart."""
-    secret_change.load_certificates(node, module.params["config"], module.params["texts"])
+    config = module.params["config"]
+    paths = [file["dest"] for file in config["certificates"]]
+    secret_change.load_certificates(node, config, paths, module.params["texts"])
     return {"changed": True}
 
 
 def change_password(module: NodeModule, node: Node) -> StepResult:
     """Set the new password of the role's user."""
-    return {"changed": secret_change.change_password(node, module.params["config"], module.params["former_password"])}
+    config = module.params["config"]
+    former_password = module.params["former_password"]
+    if config["generation"]["has_password"]:
+        generated = read_secrets(node.service)
+        node = replace(node, password=generated["password"])
+        former_password = generated["former"]
+    return {"changed": secret_change.change_password(node, config, former_password)}
 
 
 STEPS: dict[str, Callable[[NodeModule, Node], StepResult]] = {
@@ -137,6 +184,9 @@ STEPS: dict[str, Callable[[NodeModule, Node], StepResult]] = {
     "finish": finish_change,
     "leave": stop_leaving_node,
     "objects": write_objects,
+    "repositories": check_repositories,
+    "generate": generate_secrets,
+    "secrets": import_secrets,
     "certificates": load_certificates,
     "password": change_password,
 }
@@ -153,6 +203,8 @@ def main() -> None:
             "arguments": {"type": "str", "default": ""},
             "is_wiped": {"type": "bool", "default": False},
             "texts": {"type": "list", "elements": "str", "default": []},
+            "stage": {"type": "str", "default": ""},
+            "secrets": {"type": "dict", "no_log": False},
             "former_password": {"type": "str", "no_log": True},
         },
         supports_check_mode=True,
@@ -163,7 +215,12 @@ def main() -> None:
             module.exit_json(skipped=True, msg="This step does not support check mode")
         # The user of the node has to read the unpacked files.
         os.umask(0o022)
-    run_on_node(module, lambda node: STEPS[step](module, node))
+
+    def run_step(node: Node) -> StepResult:
+        module.params["config"] = secrets.add_generated_password(module.params["config"], node.service)
+        return STEPS[step](module, node)
+
+    run_on_node(module, run_step)
 
 
 if __name__ == "__main__":

@@ -1,21 +1,23 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each verb on three Elasticsearch nodes with TLS and a password, while a client writes."""
+"""Each verb on three Elasticsearch nodes with the secrets that they have generated, while a client writes."""
 
 from __future__ import annotations
 
 import json
-import secrets
+import time
+from collections.abc import Iterator
 from contextlib import AbstractContextManager
 from typing import Any
 
 import pytest
-from steadfast_examples import read_elasticsearch_password
+from steadfast_examples import ELASTICSEARCH_SECRETS, read_elasticsearch_password
 from steadfast_user import UserExample
 from steadfast_verbs import has_changed, run_verb, watch_clients
 
 pytestmark = [pytest.mark.logged, pytest.mark.verbs, pytest.mark.only_for("elasticsearch")]
 
+CERTS = "/etc/elasticsearch/certs"
 SNAPSHOTS = "/srv/shared/snapshots"
 REQUEST = """
 import base64, ssl, sys, urllib.request as web
@@ -25,6 +27,12 @@ headers = {"Authorization": "Basic " + login, "Content-Type": "application/json"
 request = web.Request(url, body.encode() or None, headers, method=method)
 print(web.urlopen(request, timeout=60, context=ssl.create_default_context(cafile="/root/ca.crt")).read().decode())
 """
+#: leaves a machine as a new one is
+REPLACE = (
+    "systemctl disable --now elasticsearch; userdel elasticsearch; rm -r /etc/systemd/system/elasticsearch.service "
+    "/etc/*elasticsearch /var/lib/*elasticsearch /var/log/elasticsearch /var/cache/elasticsearch; "
+    "systemctl daemon-reload"
+)
 PROBE = {
     "name": "documents",
     "kind": "elasticsearch",
@@ -44,16 +52,12 @@ PROBE = {
 @pytest.fixture(autouse=True)
 def _prepare_operator_and_client(example: UserExample) -> None:
     example.add_variables(elasticsearch_settle_timeout=300)
-    give_client(example, "password", read_password(example))
+    give_client(example, "password", read_elasticsearch_password(example))
     give_client(example, "ca.crt", read_ca(example))
 
 
-def read_password(example: UserExample) -> str:
-    return str(example.read_variables().get("vault_elastic", read_elasticsearch_password()))
-
-
 def read_ca(example: UserExample) -> str:
-    return (example.directory / "authority" / "ca.crt").read_text()
+    return example.shell("es1", f"cat {CERTS}/generated-ca.crt") + "\n"
 
 
 def give_client(example: UserExample, name: str, text: str) -> None:
@@ -81,6 +85,57 @@ def watch(example: UserExample, title: str) -> AbstractContextManager[None]:
     return watch_clients(example, title, [PROBE], {"documents": {"outage_ms": 0, "blind_ms": 10000, "lost_writes": 0}})
 
 
+def test_the_default_has_a_login_and_tls_whose_secrets_only_root_of_the_nodes_has(example: UserExample) -> None:
+    password = read_elasticsearch_password(example)
+    command = f"grep password {ELASTICSEARCH_SECRETS}"
+    output = run_verb(example, "", "-vvv", "--diff")
+    assert not has_changed(output)
+    assert f"sudo {command}" in " ".join(output.split())
+    assert password in example.shell("es2", command)
+    assert read_all(example, "stat", "--format=%U %a", ELASTICSEARCH_SECRETS) == {"root 600"}
+    assert len(read_all(example, "sha256sum", ELASTICSEARCH_SECRETS)) == 1
+    for path in (path for path in example.directory.rglob("*") if path.is_file()):
+        assert password.encode() not in path.read_bytes(), path
+    assert not list(example.directory.glob("*/*.key"))
+    give_client(example, "password", "wrong")
+    with pytest.raises(AssertionError):
+        get_master(example)
+    give_client(example, "password", password)
+    assert get_master(example)
+
+
+def test_verify_fails_for_what_a_healed_fault_has_left_and_a_run_repairs_it(example: UserExample) -> None:
+    call(example, "PUT", "_cluster/settings", {"persistent": {"cluster.routing.allocation.enable": "PRIMARIES"}})
+    call(example, "PUT", "single", {"settings": {"number_of_replicas": 0, "routing.allocation.require._name": "es1"}})
+    output = run_verb(example, "verify", fails=True)
+    assert "allocation-off" in output
+    assert "no-replica" in output
+    # The other nodes cannot create its directory, until the cluster has used up its tries.
+    uuid = call(example, "GET", "_cat/indices/single?format=json")[0]["uuid"]
+    obstacle = f"/var/lib/elasticsearch/indices/{uuid}"
+    for node in ("es2", "es3"):
+        example.shell(
+            node,
+            f"mkdir -p {obstacle} && chown --reference=/var/lib/elasticsearch {obstacle}/.. && chmod 555 {obstacle}",
+        )
+    call(example, "PUT", "_cluster/settings", {"persistent": {"cluster.routing.allocation.enable": None}})
+    call(example, "PUT", "single/_settings", {"number_of_replicas": 1, "routing.allocation.require._name": None})
+    deadline = time.monotonic() + 60
+    while "max_retry" not in explain(example):
+        assert time.monotonic() < deadline
+    for node in ("es2", "es3"):
+        example.shell(node, f"rmdir {obstacle}")
+    assert "given up" in " ".join(run_verb(example, "verify", fails=True).split())
+    assert "assign shards again" in run_verb(example, "")
+    assert call(example, "GET", "_cluster/health")["status"] == "green"
+    call(example, "DELETE", "single")
+
+
+def explain(example: UserExample) -> str:
+    shard = {"index": "single", "shard": 0, "primary": False}
+    return json.dumps(call(example, "POST", "_cluster/allocation/explain", shard))
+
+
 def test_drain_undrain_and_move(example: UserExample) -> None:
     call(example, "PUT", "everywhere", {"settings": {"number_of_replicas": 2}})
     master = get_master(example)
@@ -92,19 +147,33 @@ def test_drain_undrain_and_move(example: UserExample) -> None:
         shards = call(example, "GET", "_cat/shards?format=json")
         assert {row["index"] for row in shards if row["node"] == master} == {"everywhere"}
         assert not has_changed(run_verb(example, "drain", ha_node=master))
+        assert "no-spare-vote" in run_verb(example, "verify", fails=True)
         run_verb(example, "undrain", ha_node=master)
         run_verb(example, "move", ha_node=master)
+        run_verb(example, "verify")
     assert get_master(example) == master
 
 
-def test_backup_and_restore(example: UserExample) -> None:
+@pytest.fixture
+def _repository(example: UserExample) -> Iterator[None]:
     repositories = {"disk": {"type": "fs", "settings": {"location": SNAPSHOTS}}}
     example.add_variables(elasticsearch_repository_paths=[SNAPSHOTS], elasticsearch_snapshot_repositories=repositories)
     run_verb(example, "")
+    yield
+    # With a backup, the uninstall would keep its owner.
+    example.add_variables(elasticsearch_snapshot_repositories={})
+    call(example, "DELETE", "_snapshot/disk")
+    example.shell("client", f"find {SNAPSHOTS} -mindepth 1 -delete")
+
+
+@pytest.mark.usefixtures("_repository")
+def test_backup_and_restore(example: UserExample) -> None:
+    call(example, "PUT", "_index_template/events", {"index_patterns": ["events"], "data_stream": {}})
+    call(example, "POST", "events/_doc", {"@timestamp": 1})
     for index in ("lost", "kept"):
         call(example, "PUT", f"{index}/_doc/1?refresh=true", {"text": "saved"})
-    run_verb(example, "backup")
-    run_verb(example, "restore_drill")
+    assert "left out" in run_verb(example, "backup").lower()
+    assert "'events': {'restored': 1" in " ".join(run_verb(example, "restore_drill").split())
     call(example, "DELETE", "lost")
     call(example, "PUT", "kept/_doc/2?refresh=true", {"text": "newer"})
     run_verb(example, "restore", ha_backup="disk")
@@ -113,24 +182,42 @@ def test_backup_and_restore(example: UserExample) -> None:
     assert "ha_confirm" in run_verb(example, "restore", fails=True)
     run_verb(example, "restore", ha_confirm=True)
     assert call(example, "GET", "kept/_count")["count"] == 1
-    # With a backup, the uninstall would keep its owner.
-    example.add_variables(elasticsearch_snapshot_repositories={})
-    call(example, "DELETE", "_snapshot/disk")
-    example.shell("client", f"find {SNAPSHOTS} -mindepth 1 -delete")
+
+
+@pytest.mark.usefixtures("_repository")
+def test_a_replaced_node_gets_the_secrets_and_the_uid_of_the_others(example: UserExample) -> None:
+    uid = example.shell("es1", "id -u elasticsearch")
+    call(example, "PUT", "saved/_doc/1", {"text": "saved"})
+    run_verb(example, "backup")
+    example.shell("es3", f"{REPLACE}; useradd --system --uid {uid} --no-user-group neighbour")
+    assert f"belongs to uid {uid}" in " ".join(run_verb(example, "", fails=True).split())
+    example.shell("es3", "userdel neighbour")
+    output = run_verb(example, "", "-vvv", "--diff")
+    assert read_elasticsearch_password(example) not in output
+    assert "PRIVATE KEY" not in output
+    assert read_all(example, "id", "-u", "elasticsearch") == {uid}
+    assert len(read_all(example, "sha256sum", ELASTICSEARCH_SECRETS)) == 1
+    with watch(example, "Verify with a repository"):
+        run_verb(example, "verify")
+    example.shell("client", f"chown 4711 {SNAPSHOTS}")
+    assert "repository-unwritable" in run_verb(example, "verify", fails=True)
+    assert "belongs to uid 4711" in " ".join(run_verb(example, "backup", fails=True).split())
+    example.shell("client", f"chown {uid} {SNAPSHOTS}")
+    run_verb(example, "backup")
 
 
 def test_rotate_certificates_and_ca(example: UserExample) -> None:
-    keys = read_all(example, "sha256sum", "/etc/elasticsearch/certs/node.key")
+    keys = read_all(example, "sha256sum", f"{CERTS}/generated-node.key")
     former_ca = read_ca(example)
     with watch(example, "New keys, and a second CA"):
         assert "PRIVATE KEY" not in run_verb(example, "rotate", "-vvv", "--diff")
-        assert keys.isdisjoint(read_all(example, "sha256sum", "/etc/elasticsearch/certs/node.key"))
+        assert keys.isdisjoint(read_all(example, "sha256sum", f"{CERTS}/generated-node.key"))
         run_verb(example, "rotate", ha_secrets="ca")
     give_client(example, "ca.crt", read_ca(example))
     with watch(example, "The former CA is revoked"):
         run_verb(example, "rotate", ha_secrets="ca", ha_revoke=True)
     assert former_ca not in read_ca(example)
-    assert read_all(example, "cat", "/etc/elasticsearch/certs/ca.crt") == {read_ca(example).strip()}
+    assert read_all(example, "cat", f"{CERTS}/generated-ca.crt") == {read_ca(example).strip()}
 
 
 def test_restart(example: UserExample) -> None:
@@ -150,10 +237,11 @@ def test_patch_night(example: UserExample) -> None:
 
 
 def test_rotate_password_and_then_nothing_is_left_to_do(example: UserExample) -> None:
-    variables = {"ha_secrets": "password", "elasticsearch_former_password": read_password(example)}
-    example.add_variables(vault_elastic=f"hidden-{secrets.token_hex(4)}")
-    assert "only one password" in " ".join(run_verb(example, "rotate", fails=True, **variables).split())
-    assert "hidden-" not in run_verb(example, "rotate", "-v", ha_confirm=True, **variables)
-    give_client(example, "password", read_password(example))
+    former_password = read_elasticsearch_password(example)
+    assert "only one password" in " ".join(run_verb(example, "rotate", fails=True, ha_secrets="password").split())
+    output = run_verb(example, "rotate", "-vvv", ha_secrets="password", ha_confirm=True)
+    assert former_password != read_elasticsearch_password(example) not in output
+    assert former_password not in output
+    give_client(example, "password", read_elasticsearch_password(example))
     assert get_master(example)
     assert not has_changed(run_verb(example, ""))

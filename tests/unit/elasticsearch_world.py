@@ -34,6 +34,10 @@ SECURED = {
     "keystore": {"bootstrap.password": "hunter2"},
 }
 STOPPED = {**NO_VIEW, "running": False, "is_listening": False}
+NO_SECRETS = {
+    "path": "/secrets.json", "serial": 0, "revision": "", "has_password": False, "ca_count": 0, "is_ca_used": False,
+    "is_password_used": False,
+}  # fmt: skip
 Data = dict[str, Any]
 _RENDERED: dict[str, AnyCluster] = {}
 
@@ -56,7 +60,8 @@ def make_state(host: str = "es1", hosts: list[str] = HOSTS, **changes: Any) -> D
         "settings": {"transport.port": "9300", "discovery.seed_hosts": [f"10.0.0.{item[-1]}:9300" for item in hosts]},
         "data": {}, "memory": {"bytes": 8 * 2**30, "source": "meminfo"}, "os_family": "Debian",
         "interfaces": {name: list(map(describe_address, ips)) for name, ips in devices.items()},
-        "default_interface": "eth0", "manual_stop": "", **changes,
+        "default_interface": "eth0", "manual_stop": "", "unwritable_repositories": {}, "unreplicated_patterns": [],
+        "secrets": NO_SECRETS, "accounts": {"uid": 700, "used_uids": [], "repository_uids": []}, **changes,
     }  # fmt: skip
     return {**node_state, "pid": 7 if node_state["running"] else 0, "problems": check_node(node_state)}
 
@@ -80,7 +85,7 @@ class FakeCluster:
         validation: Data = {
             key: [] for key in ("install", "finish", "left_behind", "objects", "changed_settings", "removed_plugins")
         }
-        validation.update(errors=[], findings=[], in_memory=[], downloads=[])
+        validation.update(errors=[], findings=[], in_memory=[], downloads=[], needs_secrets=False)
         validation.update(action="restart", reasons=["a change"], is_different=True, has_other_ca=False)
         self.validations = {
             host: {**validation, "identity": {"node_id": f"id-{host}", "accepted": 7}} for host in hosts
@@ -106,7 +111,8 @@ class FakeCluster:
 
     def build_cluster(self) -> AnyCluster:
         """Return what the step plan gets. Rendering is slow, so equal input is rendered once."""
-        keys = ("interfaces", "settings", "memory", "cluster_settings", "is_foreign")
+        keys = ("interfaces", "settings", "memory", "cluster_settings", "is_foreign", "secrets", "accounts")
+        keys += ("joined", "version", "members")
         render_inputs = [[state[key] for key in keys] for state in self.states.values()]
         cache_key = repr((self.variables, render_inputs, self.directory))
         if cache_key not in _RENDERED or self.directory.exists():

@@ -18,7 +18,8 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from steadfast_examples import ARTEFACT, EXAMPLES, ROOT, Example, read_elasticsearch_password, read_example
+import yaml
+from steadfast_examples import ARTEFACT, EXAMPLES, HERE, ROOT, Example, read_example
 from steadfast_verbs import has_changed, run_verb, watch_clients
 
 pytestmark = pytest.mark.logged
@@ -151,7 +152,10 @@ def build_former(example: FormerExample) -> None:
         example.execute("client", "mv", "/srv/shared/password", "/root/password")
     if example.system == "elasticsearch":
         authority = (example.directory / "authority" / "ca.crt").read_text(encoding="utf-8")
-        for path, text in {"/root/ca.crt": authority, "/root/password": read_elasticsearch_password()}.items():
+        password = yaml.safe_load((HERE / "examples" / "elasticsearch.yml").read_text(encoding="utf-8"))[
+            "vault_elastic"
+        ]
+        for path, text in {"/root/ca.crt": authority, "/root/password": password}.items():
             example.execute("client", "sh", "-c", 'umask 077; printf %s "$1" >"$0"', path, text)
 
 

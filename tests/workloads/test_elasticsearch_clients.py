@@ -19,12 +19,12 @@ import yaml
 from module_utils.host.process import poll
 from module_utils.systems.elasticsearch.config.built_in import check_names
 from module_utils.systems.elasticsearch.config.declared import BUILT_IN_USERS
-from steadfast_examples import ROOT, Example, read_elasticsearch_password
+from steadfast_examples import ROOT, Example
 from steadfast_verbs import has_changed, open_example, run_verb
 
 pytestmark = pytest.mark.logged
 PAGES = "".join(page.read_text(encoding="utf-8") for page in sorted(ROOT.glob("docs/systems/elasticsearch-*.md")))
-ELASTIC = ["elastic", read_elasticsearch_password()]
+ELASTIC = ["elastic", "hidden-example-1"]
 SHOP = ["shop", "hidden-example-2"]
 
 
@@ -34,6 +34,7 @@ def read_block(language: str, word: str) -> str:
 
 
 VARIABLES = {
+    **yaml.safe_load(read_block("yaml", "elasticsearch_ca_dir")),
     **yaml.safe_load(read_block("yaml", "elasticsearch_users")),
     **yaml.safe_load(read_block("yaml", "elasticsearch_index_templates").replace("/srv/", "/srv/shared/")),
     # The lab's server lacks the module for them.

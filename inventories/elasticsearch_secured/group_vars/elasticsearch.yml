@@ -6,7 +6,7 @@ elasticsearch_version: 9.5.3
 elasticsearch_cluster_name: orders
 elasticsearch_address: "{{ ansible_host }}"
 elasticsearch_security_enabled: true
-# Keep this directory out of the repository, or encrypt its keys. ca.key is enough to add a node to the cluster.
+# The role hides the keys in this directory from git. ca.key is enough to add a node to the cluster.
 elasticsearch_ca_dir: "{{ inventory_dir }}/authority"
 # Clients trust another CA. Its certificates are on each node already; the server reads them only below elasticsearch_config_dir.
 elasticsearch_http_tls:

@@ -8,7 +8,7 @@ elasticsearch_version: "{{ example_archive.version }}"
 elasticsearch_install: archive
 elasticsearch_source: {file: "{{ example_archive.path }}", checksum: "{{ example_archive.checksum }}"}
 elasticsearch_java_packages: [openjdk-21-jre-headless]
-# In place of the operator's vault.
+# In place of the operator's vault, for the example of version 3.0.0.
 vault_elastic: hidden-example-1
 # Limits of the lab.
 elasticsearch_heap: 384m

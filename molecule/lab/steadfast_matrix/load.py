@@ -49,7 +49,7 @@ def choose_client(example: Example) -> tuple[str, dict[str, object]]:
         password = example.lab.execute(example.nodes[0], "cat", "/etc/steadfast-redis/password")[1].strip()
         return "keys", {"addresses": addresses, "password": password}
     if example.system == "elasticsearch":
-        return "documents", {"addresses": addresses, "password": read_elasticsearch_password()}
+        return "documents", {"addresses": addresses, "password": read_elasticsearch_password(example)}
     if example.system == "tomcat":
         return "sessions", {"url": f"http://{find_vip(example)}/shop/", "host": SHOP}
     return "web", {"url": f"http://{find_vip(example)}/"}

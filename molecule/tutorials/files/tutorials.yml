@@ -69,6 +69,8 @@ elasticsearch:
     elasticsearch_source: {file: "{{ lab_archive.path }}", checksum: "{{ lab_archive.checksum }}"}
     elasticsearch_java_packages: [default-jre-headless]
     elasticsearch_heap: 384m
+    # As in the tutorial, the client has no login.
+    elasticsearch_security_enabled: false
     elasticsearch_limit_nofile: 10000
     elasticsearch_sysctl: {}
     elasticsearch_settle_timeout: 300

@@ -57,7 +57,7 @@ elasticsearch_snapshot_indices: ["*"]
 elasticsearch_snapshot_timeout: 3600
 
 # Security
-elasticsearch_security_enabled: false
+elasticsearch_security_enabled: null
 elasticsearch_ca_dir: ""
 elasticsearch_certificate_names: []
 elasticsearch_certificate_days: 730

@@ -226,15 +226,16 @@ argument_specs:
         description: Seconds that a backup, a restore or a restore drill may take.
       elasticsearch_security_enabled:
         type: bool
-        default: false
-        description: Does the cluster have users, and TLS between nodes?
+        description:
+          - Does the cluster have users and TLS? If it is not set, a new cluster gets both, and one that exists stays as it is.
+          - The nodes generate the password and the CA that the inventory lacks, and keep them in C(/etc/steadfast-elasticsearch/secrets.json).
       elasticsearch_ca_dir:
         type: str
         default: ''
         description:
           - Directory on the controller where the role keeps the cluster's own CA, and a certificate for each node. They serve for TLS
             between nodes and for clients, unless O(elasticsearch_transport_tls) or O(elasticsearch_http_tls) names others.
-          - With C(ca.key), any machine can join the cluster. Leave it empty if you provide all certificates.
+          - With C(ca.key), any machine can join the cluster. If this and O(elasticsearch_transport_tls) are empty, the nodes keep the CA.
       elasticsearch_certificate_names:
         type: list
         default: []
@@ -243,7 +244,7 @@ argument_specs:
       elasticsearch_certificate_days:
         type: int
         default: 730
-        description: Days that such a certificate lasts. One that ends within 30 days is issued again, and loaded without a restart.
+        description: Days that a certificate from O(elasticsearch_ca_dir) lasts. One that ends within 30 days is issued again, and loaded without a restart.
       elasticsearch_transport_tls:
         type: dict
         default: {}
@@ -296,7 +297,7 @@ argument_specs:
             type: path
             description: PKCS#12 file with the authorities, in place of C(ca_file). Without both, the role trusts the root in C(keystore_file).
           truststore_password: *store_password
-        description: Your own certificate for clients. When empty, HTTP uses the CA in O(elasticsearch_ca_dir), or without that no TLS.
+        description: Your own certificate for clients. When empty, HTTP uses the cluster's own CA, or without one no TLS.
       elasticsearch_user:
         type: str
         default: elastic
@@ -304,7 +305,7 @@ argument_specs:
       elasticsearch_password:
         type: str
         default: ''
-        description: Its password.
+        description: Its password. If it is empty, the nodes of a new cluster generate one.
       elasticsearch_former_password:
         type: str
         default: ''

@@ -31,6 +31,12 @@
   ansible.builtin.include_tasks: finish.yml
   when: __cluster_plan.details.finishes
 
+- name: Check that the new nodes can write snapshots
+  steadfast.ha.elasticsearch_step:
+    config: "{{ __elasticsearch_config }}"
+    step: repositories
+  when: __cluster_plan.details.tests_repositories and inventory_hostname == __cluster_plan.details.first
+
 - name: Remove the nodes that leave
   ansible.builtin.include_tasks: remove_nodes.yml
   when: __cluster_plan.details.leaving | length > 0

@@ -15,6 +15,7 @@
         name: "{{ elasticsearch_service_user }}"
         group: "{{ elasticsearch_service_group }}"
         system: true
+        uid: "{{ __elasticsearch_config.new_uid or omit }}"
         create_home: false
         # The user of an adopted node may be one that people log in with.
         home: "{{ omit if elasticsearch_replace_config | bool and __cluster_host.state.version else '/nonexistent' }}"
@@ -22,11 +23,19 @@
 
     - name: Create the directories of Elasticsearch
       steadfast.ha.node_files:
-        files: "{{ __elasticsearch_config.directory_files + __elasticsearch_root_directories }}"
+        files: "{{ __elasticsearch_own_directories + __elasticsearch_root_directories }}"
       vars:
+        __elasticsearch_own_directories: >-
+          {{ __elasticsearch_config.directory_files | rejectattr('path.0', 'in', __cluster_files.validation.kept_directories) | list }}
         __elasticsearch_root_directories:
           - {path: "{{ __elasticsearch_config.download | dirname }}", state: directory}
           - {path: "{{ __elasticsearch_config.certificates[:1] | map(attribute='dest') | map('dirname') | list }}", state: directory}
+
+    - name: Remove the source for apt that version 3.0.0 has written
+      steadfast.ha.node_files:
+        files:
+          - {path: [/etc/apt/sources.list.d/steadfast-elasticsearch.sources, /etc/apt/keyrings/steadfast-elasticsearch.asc], state: absent}
+      when: __cluster_files.validation.install | select('match', 'remove /etc/apt/') | list | length > 0
 
     - name: Install Java, and the tools that download and unpack Elasticsearch
       ansible.builtin.include_tasks: ../../cluster/tasks/install_packages.yml
@@ -68,7 +77,7 @@
           days: "{{ elasticsearch_certificate_days }}"
       # the first one creates the CA
       throttle: 1
-      when: __elasticsearch_config.renewal | length > 0
+      when: __elasticsearch_config.renewal | length > 0 or __elasticsearch_config.lacks_gitignore
 
     # A running node loads them by itself.
     - name: Copy the certificates
@@ -81,3 +90,9 @@
       diff: false
       loop: "{{ __elasticsearch_config.certificates }}"
       loop_control: *file
+
+- name: Give the nodes the generated password and certificates
+  ansible.builtin.include_tasks: secrets.yml
+  vars:
+    __elasticsearch_takers: "{{ __cluster_plan.details.secret_takers }}"
+  when: __cluster_plan.details.secret_takers | length > 0

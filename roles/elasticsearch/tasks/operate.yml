@@ -30,6 +30,13 @@
       ansible.builtin.include_tasks: rotate_certificates.yml
       when: __cluster_verb == 'rotate' and __cluster_plan.details.stages is defined
 
+    - name: Give all nodes a new generated password
+      ansible.builtin.include_tasks: secrets.yml
+      vars:
+        __elasticsearch_stage: password
+        __elasticsearch_takers: "{{ __cluster_plan.details.hosts }}"
+      when: __cluster_verb == 'rotate' and __cluster_plan.details.stages is undefined and __cluster_plan.details.is_generated
+
     - name: Replace the password
       steadfast.ha.elasticsearch_step:
         config: "{{ __elasticsearch_config }}"

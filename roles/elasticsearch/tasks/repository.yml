@@ -2,43 +2,57 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Add the repository on Debian
+# Only the role's own download sees this source. The machine may have Elastic's line for the same repository, now or later,
+# and apt refuses one repository with two keys.
+- name: Read the repository on Debian
   when: __cluster_host.state.os_family == 'Debian'
+  vars:
+    __elasticsearch_apt_dir: "{{ __elasticsearch_config.download | dirname }}/apt"
   block:
+    # The key comes from the same server as the packages. So apt takes only the key with this fingerprint from the file.
+    - name: Write the source for apt
+      steadfast.ha.node_files:
+        files:
+          - {path: ["{{ __elasticsearch_apt_dir }}", "{{ __elasticsearch_apt_dir }}/lists", "{{ __elasticsearch_apt_dir }}/sources"], state: directory}
+          - path: ["{{ __elasticsearch_apt_dir }}/apt.conf"]
+            content: |
+              Dir::Etc::SourceList "/dev/null";
+              Dir::Etc::SourceParts "{{ __elasticsearch_apt_dir }}/sources";
+              Dir::State::Lists "{{ __elasticsearch_apt_dir }}/lists";
+              Dir::Cache::pkgcache "";
+              Dir::Cache::srcpkgcache "";
+              APT::Update::Error-Mode "any";
+              #clear APT::Update::Post-Invoke;
+              #clear APT::Update::Post-Invoke-Success;
+          - path: ["{{ __elasticsearch_apt_dir }}/sources/elasticsearch.sources"]
+            content: |
+              Types: deb
+              URIs: {{ elasticsearch_repository_url }}/packages/{{ elasticsearch_version | split('.') | first }}.x/apt
+              Suites: stable
+              Components: main
+              Signed-By: {{ __elasticsearch_apt_dir }}/key.asc {{ elasticsearch_repository_key_fingerprint | upper }}
+            # The address may have a password.
+            mode: "0600"
+      diff: false
+
     - name: Download the signing key of the repository
       ansible.builtin.get_url:
         url: "{{ elasticsearch_repository_url }}/GPG-KEY-elasticsearch"
-        dest: /etc/apt/keyrings/steadfast-elasticsearch.asc
+        dest: "{{ __elasticsearch_apt_dir }}/key.asc"
         force: true
         mode: "0644"
 
-    # The key comes from the same server as the packages. So apt takes only the key with this fingerprint from the file.
-    - name: Write the source for apt
-      ansible.builtin.copy:
-        content: |
-          Types: deb
-          URIs: {{ elasticsearch_repository_url }}/packages/{{ elasticsearch_version | split('.') | first }}.x/apt
-          Suites: stable
-          Components: main
-          Signed-By: /etc/apt/keyrings/steadfast-elasticsearch.asc {{ elasticsearch_repository_key_fingerprint | upper }}
-        dest: /etc/apt/sources.list.d/steadfast-elasticsearch.sources
-        mode: "0644"
+    - name: Download the package lists  # noqa: command-instead-of-module
+      ansible.builtin.command:
+        argv: [apt-get, -c, "{{ __elasticsearch_apt_dir }}/apt.conf", -o, Acquire::Retries=2, update]
+      changed_when: true
 
-    - name: Update the package lists
-      ansible.builtin.apt:
-        update_cache: true
-        update_cache_retries: 2
   rescue:
-    # With it, each 'apt update' on this machine would fail.
-    - name: Remove the source and its key
-      steadfast.ha.node_files:
-        files:
-          - {path: [/etc/apt/sources.list.d/steadfast-elasticsearch.sources, /etc/apt/keyrings/steadfast-elasticsearch.asc], state: absent}
-
     - name: Fail with a hint how to install without the repository
       ansible.builtin.fail:
         msg: >-
-          Cannot use {{ elasticsearch_repository_url }}: {{ ansible_failed_result.msg }}. The repository has to be signed by the key
+          Cannot use {{ elasticsearch_repository_url }}: {{ ansible_failed_result.stderr | default(ansible_failed_result.msg, true) }}.
+          The repository has to be signed by the key
           {{ elasticsearch_repository_key_fingerprint }} (elasticsearch_repository_key_fingerprint).
           Without internet, set elasticsearch_repository_url to a mirror,
           or set elasticsearch_install=archive and elasticsearch_source.

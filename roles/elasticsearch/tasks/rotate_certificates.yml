@@ -7,4 +7,13 @@
   loop: "{{ __cluster_plan.details.stages }}"
   loop_control:
     loop_var: __elasticsearch_stage
-  when: inventory_hostname in __cluster_plan.details.hosts
+  when: not __cluster_plan.details.is_generated and inventory_hostname in __cluster_plan.details.hosts
+
+- name: Run the stages of the rotation, with the generated CA
+  ansible.builtin.include_tasks: secrets.yml
+  loop: "{{ __cluster_plan.details.stages }}"
+  loop_control:
+    loop_var: __elasticsearch_stage
+  vars:
+    __elasticsearch_takers: "{{ __cluster_plan.details.hosts }}"
+  when: __cluster_plan.details.is_generated

@@ -80,7 +80,11 @@ def repository(request: pytest.FixtureRequest, client: Client, data: dict[str, i
 
 
 def plan(client: Client, verb: str, backup: str, snapshot_indices: list[str] = ALL) -> Plan:
-    state = {**read_view(client), "contents": read_contents(client, backup.partition("/")[0])}
+    state = {
+        **read_view(client),
+        "unwritable_repositories": {},
+        "contents": read_contents(client, backup.partition("/")[0]),
+    }
     params = {"snapshot_indices": snapshot_indices}
     cluster: AnyCluster = Cluster(["es1"], {"es1": params}, {"es1": state}, request=Request(verb=verb, backup=backup))
     return ELASTICSEARCH.verbs[verb].plan(cluster)
@@ -200,5 +204,7 @@ def test_the_error_of_a_repository_without_access_names_that(
     try:
         with pytest.raises(ValidationError, match=r"cannot read the repository .*access_denied"):
             plan(client, "backup", repository)
+        with pytest.raises(ValidationError, match=r"not all nodes can use .*access_denied"):
+            snapshots.take_snapshot(client, repository, "bad", ALL, 120)
     finally:
         (repositories / repository).chmod(0o755)

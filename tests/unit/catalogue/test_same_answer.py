@@ -167,7 +167,9 @@ def test_all_that_have_the_facts_name_the_rule(name: str, rule_name: str, tmp_pa
     assert [place for place in PARTS if levels[place]] == expected
     assert len({frozenset(levels[place]) for place in expected}) == 1, levels
 
-    outages = [finding for finding in select(verdict.findings, rule) if finding.is_outage and not finding.is_intended]
+    outages = [finding for finding in select(verdict.findings, rule) if finding.is_outage]
+    # What an operator has asked for passes only if the cluster would still survive each loss.
+    outages = [finding for finding in outages if not (finding.is_intended and finding.critical_hosts in ((), []))]
     assert select(verdict.errors, rule) == outages
     accepted = run_verify(system, scene, request=Request(Acceptance([rule_name])))
     assert select(accepted.errors, rule) == []

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import socket
 import ssl
+import subprocess
 import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
@@ -39,7 +40,7 @@ def test_valid_files_stay_and_only_the_owner_can_read_keys(ca_dir: Path) -> None
     assert not ca_dir.exists()
     assert run(ca_dir, **ES1)["reasons"] == ["there is none"]
     first_files = read_files(ca_dir)
-    assert sorted(first_files) == ["ca.crt", "ca.key", "es1.crt", "es1.key"]
+    assert sorted(first_files) == [".gitignore", "ca.crt", "ca.key", "es1.crt", "es1.key"]
     assert {(ca_dir / name).stat().st_mode & 0o777 for name in ("ca.key", "es1.key")} == {0o600}
     assert not run(ca_dir, **ES1)["changed"]
     assert read_files(ca_dir) == first_files
@@ -57,11 +58,26 @@ def test_the_same_ca_renews_a_certificate_that_has_other_names_or_expires_soon(c
     assert read_files(ca_dir)["ca.key"] == before["ca.key"]
 
 
+def test_git_adds_no_key_also_of_an_older_directory_or_of_a_rotation(ca_dir: Path) -> None:
+    def list_added() -> set[str]:
+        command = ["git", "-C", str(ca_dir.parent), "add", "--dry-run", "."]
+        return {Path(word.strip("'")).name for word in subprocess.check_output(command, text=True).split()[1::2]}
+
+    subprocess.run(["git", "init", "--quiet", ca_dir.parent], check=True)
+    run(ca_dir, **ES1)
+    run(ca_dir, **ES1, stage="add_ca")
+    assert list_added() == {".gitignore", "ca.crt", "es1.crt"}
+    (ca_dir / ".gitignore").unlink()
+    assert "ca.key" in list_added()
+    assert run(ca_dir, **ES1)["changed"]
+    assert list_added() == {".gitignore", "ca.crt", "es1.crt"}
+
+
 def test_a_ca_that_has_lost_its_key_is_not_replaced(ca_dir: Path) -> None:
     run(ca_dir, **ES1)
     (ca_dir / "ca.key").unlink()
     assert "ca.key is missing. Restore it from a backup" in run(ca_dir, **ES1)["msg"]
-    assert sorted(read_files(ca_dir)) == ["ca.crt", "es1.crt", "es1.key"]
+    assert sorted(read_files(ca_dir)) == [".gitignore", "ca.crt", "es1.crt", "es1.key"]
 
 
 def test_an_invalid_name_is_refused(ca_dir: Path) -> None:

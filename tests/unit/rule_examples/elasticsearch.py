@@ -19,7 +19,7 @@ BACKUP = {"name": "nfs", "age_days": 1, "beside_data": "", "error": ""}
 SLOW = {
     "roles": {host: ["master", "data"] for host in HOSTS}, "backups": [BACKUP], "expiring": [], "deprecations": [],
     "disks": [{"node": host, "disk.total": "100", "disk.avail": "50", "disk.indices": "50"} for host in HOSTS],
-    "can_swap": False, "unread": {},
+    "can_swap": False, "failed_repositories": {}, "unread": {},
 }  # fmt: skip
 TEXT = """cluster.name: steadfast
 node.name: {{ inventory_hostname }}
@@ -141,6 +141,7 @@ EXAMPLES: dict[str, Example] = {
     "transport-open": with_open_port("transport-open tcp/9300"),
     "no-login": with_open_port("no-login tcp/9200"),
     "no-room-for-lost-node": in_state(slow={**SLOW, "disks": FULL_DISKS}),
+    "repository-unwritable": in_state("es2", unwritable_repositories={"nfs": "its account cannot write"}),
     "keystore-expires": in_state("es2", slow={**SLOW, "expiring": ["CN=es2 ends"]}),
     "heap-can-swap": in_state("es2", slow={**SLOW, "can_swap": True}),
     "deprecated": in_state(slow={**SLOW, "deprecations": ["an old index"]}),

@@ -14,6 +14,8 @@ elasticsearch_java_packages:
 # Three ways to set lab_addresses.service.
 elasticsearch_address: "{{ {'node2': '_eth0_', 'node3': '0.0.0.0'}[inventory_hostname] | default(lab_addresses.service) }}"
 elasticsearch_client_sources: ["{{ hostvars.client.lab_addresses.service }}"]
+# Most parts ask without a login. tests/examples has the default, and the long list has clusters with their own secrets.
+elasticsearch_security_enabled: false
 elasticsearch_repository_paths: [/srv/shared/snapshots]
 
 elasticsearch_component_templates:

@@ -10,6 +10,7 @@ from ...pipeline.types import Arguments, StateQuery
 from .adopt import variables
 from .change import check, gates, packages, plan
 from .config import params, render, values
+from .config.declared import list_unreplicated_patterns
 from .read import cluster, members
 from .rules.catalogue import RULES
 from .types import Config, Params, State, Validation, Values
@@ -25,6 +26,8 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
     if params := query.params:
         expect = "nothing" if query.host in params["leaving"] else "healthy_or_stopped"
         arguments = {**{key: params.get(key) for key in _OPTIONS}, "absent": query.absent, "expect": expect}
+        arguments["repository_paths"] = params["repository_paths"]
+        arguments["unreplicated_patterns"] = list_unreplicated_patterns(params["objects"])
         if query.request.verb in ("backup", "restore", "restore_drill"):
             arguments["repository"] = query.request.backup.partition("/")[0]
         if query.request.verb == "rotate":

@@ -16,7 +16,9 @@ from ...host.process_unit import ProcessUnit
 from ...host.start_programs import StartPrograms
 from ...pipeline.rendered_files import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host
-from .config.view import View
+from .config.generated import Generation, SecretsState
+from .config.uids import Accounts
+from .config.view import Contents, Slow, View
 
 #: The settings of elasticsearch.yml by their full names. The server reads every scalar as a string.
 Settings = dict[str, Union[str, list[str]]]
@@ -96,6 +98,13 @@ class Params(CommonParams, ServiceOptions):
     #: without those that set the heap
     jvm_options: list[str]
     objects: list[ApiObject]
+    #: None: a new cluster gets security, and one that exists stays as it is
+    security_enabled: Optional[bool]
+    #: whether ``elasticsearch_transport_tls`` is set
+    has_transport_tls: bool
+    #: the variables that are set, and that need security
+    security_variables: list[str]
+    repository_paths: list[str]
     ca_dir: str
     certificate_names: list[str]
     user: str
@@ -126,44 +135,6 @@ class Memory(TypedDict):
 
     bytes: int
     source: str
-
-
-class Snapshot(TypedDict, total=False):
-    """A snapshot, or the result of a restore, as the API describes it."""
-
-    snapshot: str
-    state: str
-    start_time_in_millis: int
-    indices: list[str]
-    data_streams: list[str]
-    #: each has the ``indices`` of one part of the system
-    feature_states: list[dict[str, list[str]]]
-    include_global_state: bool
-    shards: dict[str, int]
-    failures: list[dict[str, str]]
-
-
-class LiveIndex(TypedDict):
-    """An index that the cluster has now."""
-
-    #: its data stream, or ''
-    stream: str
-    aliases: list[str]
-    is_system: bool
-    is_closed: bool
-    created_ms: int
-
-
-class Contents(TypedDict):
-    """What a backup or a restore has to know about the cluster."""
-
-    indices: dict[str, LiveIndex]
-    #: those of the index templates for data streams
-    stream_patterns: list[str]
-    #: repository -> its snapshots
-    snapshots: dict[str, list[Snapshot]]
-    #: why the snapshots cannot be read
-    error: str
 
 
 class Member(TypedDict):
@@ -211,32 +182,6 @@ class Files(TypedDict):
     certificates: list[str]
 
 
-class Backup(TypedDict):
-    """A snapshot repository."""
-
-    name: str
-    #: of its newest complete snapshot; -1 without one
-    age_days: float
-    #: its directory, if that is on the file system of the data
-    beside_data: str
-    error: str
-
-
-class Slow(TypedDict):
-    """The part slow of the facts."""
-
-    #: node -> its roles, as it runs
-    roles: dict[str, list[str]]
-    #: rows of _cat/allocation
-    disks: list[dict[str, str]]
-    backups: list[Backup]
-    expiring: list[str]
-    deprecations: list[str]
-    can_swap: bool
-    #: each of these keys that could not be read -> why
-    unread: dict[str, str]
-
-
 class NodeState(View, CommonState):
     """The facts of one node."""
 
@@ -262,6 +207,10 @@ class NodeState(View, CommonState):
     neighbours: list[str]
     #: member -> why this node cannot open a new connection to it
     unreachable_members: dict[str, str]
+    #: repository -> why the account of this node cannot write to its directory
+    unwritable_repositories: dict[str, str]
+    #: the patterns of the inventory's index templates that ask for no replica
+    unreplicated_patterns: list[str]
     files: Optional[Files]
     slow: Optional[Slow]
 
@@ -290,6 +239,8 @@ class State(NodeState):
     has_former_password: bool
     #: only read on the elected master, and only for a backup or a restore
     contents: Optional[Contents]
+    secrets: SecretsState
+    accounts: Accounts
     is_foreign: bool
     data: dict[str, Identity]
     #: the file that shows that the node has been in a cluster, or ''
@@ -321,6 +272,10 @@ class ConfigValues(TypedDict):
     separates_hosts: bool
     #: ``elasticsearch_data_dir`` as a list
     data_dirs: list[str]
+    #: ``elasticsearch_security_enabled``. If that is not set: true for a new cluster, or else what the cluster has
+    security_enabled: bool
+    #: ``cert_file``, ``key_file`` and ``ca_file`` on the node, of the cluster's own CA. Empty without one.
+    own_tls: dict[str, str]
 
 
 class JvmValues(TypedDict):
@@ -375,6 +330,13 @@ class Values(TypedDict):
     #: the CA that replaces it when a rotation ends, or ''
     next_ca: str
     certificates: list[CertificateFile]
+    #: whether the keys in ``elasticsearch_ca_dir`` still have to be hidden from git
+    lacks_gitignore: bool
+    generation: Generation
+    #: for an account that the run creates; None leaves that to the machine
+    new_uid: Optional[int]
+    #: each member -> the id that its account has or gets; None if that is not known
+    uids: dict[str, Optional[int]]
 
 
 class Config(ServiceOptions):
@@ -416,6 +378,14 @@ class Config(ServiceOptions):
     objects: list[ApiObject]
     renewal: list[str]
     certificates: list[CertificateFile]
+    lacks_gitignore: bool
+    #: only what the rendered file uses
+    generation: Generation
+    #: the host names and addresses for a generated certificate
+    names: list[str]
+    new_uid: Optional[int]
+    uids: dict[str, Optional[int]]
+    repository_dirs: list[str]
     user: str
     password: str
     enabled: bool
@@ -442,6 +412,10 @@ class Validation(CommonValidation):
     #: data directories that the node would no longer use
     left_behind: list[str]
     has_other_ca: bool
+    #: whether it lacks the generated secrets, or a valid certificate from them
+    needs_secrets: bool
+    #: the snapshot directories whose owner and mode stay
+    kept_directories: list[str]
     #: the names of the settings of elasticsearch.yml that differ
     changed_settings: list[str]
     removed_plugins: list[str]

@@ -197,7 +197,7 @@ def test_data_is_not_discarded_unless_the_cluster_has_another_copy() -> None:
         FakeCluster(wipe_data="lose the data of es3, id-es3").update_states(**STOPPED)
     )
     assert "Let it join" in read_refusal(FakeCluster(leaving=["es3"]).update_states(members=HOSTS[:2], status="red"))
-    assert "starts without data" in FakeCluster().update_validations("es3", identity={}).plan().warnings[0]
+    assert "starts without data" in FakeCluster().update_validations("es3", identity={}).plan().warnings[-1]
 
 
 def test_a_users_template_is_not_checked_where_no_test_node_starts() -> None:

@@ -213,6 +213,17 @@ def back_up_and_stop(node: Node) -> None:
         raise ValidationError(f"the stop of {former_unit} has not ended process {pid}")
 
 
+def give_keystore_to_root(node: Node, config: Config) -> None:
+    """Prepare a stopped node for a new package. The next step gives the keystore back to the node.
+
+    The package upgrades the keystore as root. That tool refuses to change the owner, and then the package fails.
+    """
+    path = f"{config['config_dir']}/{keystore.FILE}"
+    if config["home"] == PACKAGE_HOME and read_version(PACKAGE_HOME) != config["version"] and os.path.exists(path):
+        _set_permissions(node.service, config["config_dir"])
+        write_atomically(path, read_bytes(path), 0o660, "root", node.service.service_group)
+
+
 def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) -> None:
     """Give the stopped node its staged files, and move its data. Raises ValidationError."""
     config_dir = config["config_dir"]

@@ -14,6 +14,7 @@ from ..config import heap
 from ..config.addresses import is_master_eligible
 from ..config.built_in import STACK_TEMPLATES, check_names
 from ..config.files import has_security
+from ..config.render import CONFIG
 from ..config.schema import check_roles, parse_version, to_list
 from ..config.service import Service
 from ..config.settings import (
@@ -25,6 +26,8 @@ from ..config.upgrade import check_old_indices, check_upgrade_path
 from ..config.values import check_foreign
 from ..rules.layout import describe_node
 from ..types import ApiObject, Config, ElasticsearchCluster, Member, State
+
+_TRANSPORT_KEYS = ("xpack.security.transport.ssl.key", "xpack.security.transport.ssl.keystore.path")
 
 
 def list_members(cluster: ElasticsearchCluster) -> list[Member]:
@@ -86,8 +89,13 @@ def check_node(config: Config) -> list[str]:
             "between nodes. "
             f"Set {TLS}: true, or {SECURITY}: false"
         )
-    if is_secured(config) and not config["password"]:
+    if is_secured(config) and not (config["password"] or config["generation"]["has_password"]):
         errors.append(f"{locate_setting(config, SECURITY)}: security is on, so the role needs elasticsearch_password")
+    if is_secured(config) and config["yml"]["template"] == CONFIG.name and settings.keys().isdisjoint(_TRANSPORT_KEYS):
+        errors.append(
+            "this cluster has security, and the inventory does not name its certificates. Set elasticsearch_ca_dir or "
+            "elasticsearch_transport_tls. To switch security off, set elasticsearch_security_enabled: false"
+        )
     return errors + [
         f"{locate_setting(config, name)}: {name} has to be in {config['config_dir']}: the server reads it nowhere else"
         for name, value in settings.items()

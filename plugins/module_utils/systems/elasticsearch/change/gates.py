@@ -81,8 +81,9 @@ def check_split(cluster: ElasticsearchCluster) -> Iterator[Finding]:
                 remedy = f"Keep the value. {_OR_AT_ONCE}"
                 yield SPLIT.refuse(host, text, remedy, subject=name, location=locate_setting(config, name))
         if cluster.validations[host]["has_other_ca"] and state["master"]:
-            remedy = f"Bring back the old directory. {_OR_AT_ONCE}"
-            yield SPLIT.refuse(host, "elasticsearch_ca_dir: it trusts another CA", remedy, subject="ca")
+            place = state["secrets"]["path"] if state["secrets"]["is_ca_used"] else "elasticsearch_ca_dir"
+            remedy = f"Keep or bring back its CA. {_OR_AT_ONCE}"
+            yield SPLIT.refuse(host, f"{place}: it trusts another CA", remedy, subject="ca")
 
 
 def check_stops(cluster: ElasticsearchCluster, view: NodeView, changing: Sequence[str]) -> Iterator[Finding]:

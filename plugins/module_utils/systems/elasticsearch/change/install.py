@@ -55,7 +55,7 @@ def unpack_program(node: Node, config: Config, scratch: str) -> str:
         is_deb = download.endswith(".deb")
         if download not in config["sources"]:
             by_dnf = ["dnf", "download", "--enablerepo=steadfast-elasticsearch", f"--arch={os.uname().machine},noarch"]
-            by_apt = ["apt-get", "download", f"elasticsearch={version}"]
+            by_apt = ["apt-get", "-c", f"{node.service.apt_dir}/apt.conf", "download", f"elasticsearch={version}"]
             node.run_checked(*(by_apt if is_deb else [*by_dnf, f"elasticsearch-{version}"]), cwd=scratch)
             os.replace(glob.glob(f"{scratch}/elasticsearch*")[0], download)
             if not is_deb:

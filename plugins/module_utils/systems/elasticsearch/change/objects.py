@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from typing import Any, cast
+from typing import Any, Optional, TypedDict, Union, cast
 
 from ..config.declared import User
 from ..read.api import Client
@@ -27,30 +27,44 @@ class Kind:
     path: str
     list_key: str
     inner: str
-    form: Callable[[Mapping[str, Any]], object] = dict
+    form: Callable[[Any], object] = dict
 
 
-def _normalize_template(body: Mapping[str, Any]) -> dict[str, Any]:
+class _Alias(TypedDict, total=False):
+    routing: Optional[str]
+    index_routing: Optional[str]
+    search_routing: Optional[str]
+
+
+class _Template(TypedDict, total=False):
+    mappings: Any
+    lifecycle: dict[str, Union[str, bool]]
+    aliases: dict[str, _Alias]
+
+
+class _TemplateBody(TypedDict, total=False):
+    template: _Template
+
+
+def _normalize_template(body: _TemplateBody) -> object:
     """Return a template as the server returns it."""
-    template = dict(body.get("template") or {})
+    template = (body.get("template") or _Template()).copy()
     if list(template.get("mappings") or ()) == ["_doc"]:
         template["mappings"] = template["mappings"]["_doc"]
     if template.get("lifecycle") is not None:
         template["lifecycle"] = {"enabled": True, **template["lifecycle"]}
-    template["aliases"] = {
-        name: _normalize_alias(alias or {}) for name, alias in (template.get("aliases") or {}).items()
-    }
+    aliases = template.get("aliases") or {}
+    template["aliases"] = {name: _normalize_alias(alias or {}) for name, alias in aliases.items()}
     return {**body, "template": {key: value for key, value in template.items() if value}}
 
 
-def _normalize_alias(alias: Mapping[str, object]) -> dict[str, object]:
+def _normalize_alias(alias: _Alias) -> _Alias:
     if "routing" not in alias:
-        return dict(alias)
-    routing = dict.fromkeys(("index_routing", "search_routing"), alias["routing"])
-    return {**routing, **alias, "routing": None}
+        return alias
+    return {"index_routing": alias["routing"], "search_routing": alias["routing"], **alias, "routing": None}
 
 
-def _normalize_repository(body: Mapping[str, object]) -> dict[str, object]:
+def _normalize_repository(body: Mapping[str, str]) -> object:
     """Return a repository without the option of the request that the server does not keep."""
     return {key: value for key, value in body.items() if key != "verify"}
 

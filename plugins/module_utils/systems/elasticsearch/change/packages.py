@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from ....host.availability import PackageRequest, build_request
 from ....host.packages import OsFamily, pin_version
+from ..config.render import list_tls_packages
 from ..types import Config, Params, Validation
 
 
@@ -14,7 +15,8 @@ def list_packages(params: Params, config: Config, validation: Validation) -> lis
     if not validation["install"]:
         return []
     java = (params["java_packages"], "elasticsearch_java_packages")
-    requests = [build_request(java, (params["tool_packages"], "elasticsearch_install"))]
+    tls = (list_tls_packages(config["generation"]), "elasticsearch_security_enabled")
+    requests = [build_request(java, (params["tool_packages"], "elasticsearch_install"), tls)]
     if params["install"] == "repository" and not validation["is_installed"]:
         os_family: OsFamily = "Debian" if config["download"].endswith(".deb") else "RedHat"
         major = params["version"].partition(".")[0]

@@ -12,17 +12,21 @@ from ....pipeline.refusal import RefusalError
 from ....pipeline.rendered_files import format_location
 from ..config import settings
 from ..config.addresses import is_data_node, is_master_eligible
+from ..config.generated import BOOTSTRAP_PASSWORD, FIRST_USER
+from ..config.protection import OPEN_WARNING
 from ..config.render import CONFIG
 from ..config.schema import to_list
 from ..config.settings import ALLOCATION, EXCLUDED, LIMIT
 from ..config.view import NodeView
 from ..read.view import NO_VIEW
 from ..rules.node import check_stop, is_needed_for_quorum
-from ..rules.shards import MOVING
+from ..rules.shards import GIVEN_UP, MOVING
 from ..types import ElasticsearchCluster, Member
 from . import bootstrap, gates
 from .check import is_secured, list_members
 from .clients import describe_object_effects, list_node_effects
+
+_OWN_TEMPLATE_ADVICE = ". Your template needs the lines for security from that of the role"
 
 
 def plan_change(cluster: ElasticsearchCluster) -> Plan:
@@ -50,7 +54,10 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     # A node outside of the cluster serves no client, and may need the other such nodes to elect a master.
     inside = [host for host in running if names[host] in view["members"]]
     size = sum(host not in params["leaving"] or names[host] in view["members"] for host in members)
-    settled: NodeView = {**view, "unassigned": [shard for shard in view["unassigned"] if shard["kind"] != MOVING]}
+    settled: NodeView = {
+        **view,
+        "unassigned": [shard for shard in view["unassigned"] if shard["kind"] not in (MOVING, GIVEN_UP)],
+    }
     checks = gates.select_checks(cluster)
     stop_errors = {host: check_stop(settled, names[host], size, checks["needs_copy"]) for host in inside}
     order = sorted(inside, key=lambda host: (bool(stop_errors[host]), host in eligible, names[host] == view["master"]))
@@ -110,6 +117,9 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     installing = [host for host in staying if validations[host]["install"]]
     finishing = [host for host in staying if validations[host]["finish"]]
     steps += [Step("cluster", "allow allocation", "an interrupted run has limited it")] if is_limited else []
+    given_up = [shard["shard"] for shard in view["unassigned"] if shard["kind"] == GIVEN_UP]
+    if given_up:
+        steps.append(Step("cluster", "assign shards again", f"it has given up on {shorten_reasons(given_up)}"))
     steps += [Step(host, "finish", shorten_reasons(validations[host]["finish"])) for host in finishing]
     steps += [Step("cluster", "write", shorten_reasons(objects), describe_object_effects(objects))] if objects else []
     steps += [
@@ -130,7 +140,9 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             "together": together,
             "tested": tested,
             "tested_first": [host for host in tested if host in running],
-            "allows_allocation": bool(starting or is_limited),
+            "allows_allocation": bool(starting or is_limited or given_up),
+            "secret_takers": [host for host in staying if validations[host]["needs_secrets"]],
+            "tests_repositories": any(not validations[host]["identity"] for host in starting) and not is_new,
             "finishes": bool(changing or finishing or objects),
             "outside": [] if is_at_once else [host for host in running if host in together],
             "wiped": wiped,
@@ -234,8 +246,15 @@ def _check_losses(
 
 def _list_warnings(cluster: ElasticsearchCluster, staying: Sequence[str]) -> list[str]:
     versions = sorted({cluster.params[host]["version"] for host in staying})
-    mixes = [f"elasticsearch_version: the cluster will be a mix of {', '.join(versions)}"] if len(versions) > 1 else []
-    return mixes + [
+    warnings = []
+    if len(versions) > 1:
+        warnings.append(f"elasticsearch_version: the cluster will be a mix of {', '.join(versions)}")
+    is_undecided = any(cluster.params[host]["security_enabled"] is None for host in staying)
+    is_open = not all(is_secured(cluster.configs[host]) for host in staying)
+    has_own_template = any(cluster.configs[host]["yml"]["template"] != CONFIG.name for host in staying)
+    if is_undecided and is_open:
+        warnings.append(OPEN_WARNING + (_OWN_TEMPLATE_ADVICE if has_own_template else ""))
+    return warnings + [
         f"{host} has been in a cluster, but starts without data. Check that its data disk is mounted"
         for host in staying
         if cluster.states[host]["joined"] and not cluster.validations[host]["identity"]
@@ -271,8 +290,8 @@ def _check_first_password(cluster: ElasticsearchCluster, is_new: bool) -> list[s
     hosts = [
         host
         for host, config in cluster.configs.items()
-        if is_secured(config) and config["user"] == "elastic" and (is_new or not had_users)
-        if config["keystore"].get("bootstrap.password") != config["password"]
+        if is_secured(config) and config["user"] == FIRST_USER and (is_new or not had_users)
+        if config["keystore"].get(BOOTSTRAP_PASSWORD, "") != config["password"]
     ]
     return [f"{', '.join(hosts)}: {message}"] if hosts else []
 

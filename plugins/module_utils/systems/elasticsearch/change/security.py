@@ -10,7 +10,7 @@ from __future__ import annotations
 import contextlib
 import copy
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 from urllib.parse import quote
@@ -37,7 +37,7 @@ def _normalize_index_privileges(entry: Mapping[str, Any]) -> dict[str, Any]:
     return normalized
 
 
-def _sort_index_privileges(entries: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
+def _sort_index_privileges(entries: Iterable[Any]) -> Sequence[object]:
     return sorted(map(_normalize_index_privileges, entries), key=lambda entry: json.dumps(entry, sort_keys=True))
 
 

@@ -20,15 +20,18 @@ from ....host.files import diff_texts, hash_file, is_left_alone, read_text
 from ....host.mounts import is_in_memory
 from ....host.packages import read_versions
 from ....pipeline.errors import ValidationError
+from ..config.generated import uses_generated_ca
 from ..config.heap import OPTION, split_heap
-from ..config.service import EXTRACTED_CA, ROLE_MARK
+from ..config.service import EXTRACTED_CA, FORMER_APT_FILES, ROLE_MARK
+from ..config.settings import TLS
 from ..config.upgrade import check_upgrade_path
 from ..read.api import ApiError, Unreachable
 from ..read.identity import read_identities
 from ..read.local import Node, read_version
 from ..types import ApiObject, Config, Identity, Settings, Validation
-from . import disk, install, keystore, objects, pkcs12
+from . import disk, install, keystore, objects, pkcs12, secrets
 from .apply import list_desired_files
+from .shared_directories import check_shared_directories
 
 _SECRET_SETTINGS = [r"[\w.-]*(?:password|secret|passphrase)[\w.-]*"]
 
@@ -50,10 +53,14 @@ def validate_config(node: Node, config: Config) -> Validation:
     errors += disk.check_moves(moves, node.run) + check_upgrade_path(config["version"], identity.get("version", ""))
     store_errors, store_warnings = pkcs12.check_stores(node, config)
     errors += store_errors
+    kept_directories, directory_errors = check_shared_directories(node, config, is_new=not identity)
+    errors += directory_errors
+    secret_steps = secrets.list_steps(node.service, config)
     files = list_desired_files(config)
     diffs = {path: diff_texts(path, read_text(path), text, _SECRET_SETTINGS) for path, text in files.items()}
     stale_certificates = [file["dest"] for file in config["certificates"] if file["sum"] != hash_file(file["dest"])]
     has_other_ca = any(path.endswith("/ca.crt") and os.path.exists(path) for path in stale_certificates)
+    has_other_ca = has_other_ca or _leaves_generated_ca(node, config)
 
     reasons = [f"install {config['version']}"] if read_version(node.home) != config["version"] else []
     reasons += [f"move the data from {old} to {new}" for old, new in moves.items()]
@@ -83,7 +90,11 @@ def validate_config(node: Node, config: Config) -> Validation:
     steps += [f"new certificate: {reason}" for reason in config["renewal"]] or [
         f"copy {path}" for path in stale_certificates
     ]
-    steps += _list_missing_prerequisites(node, config, will_start=bool(reasons))
+    steps += secret_steps
+    if config["lacks_gitignore"]:
+        steps.append("write .gitignore into elasticsearch_ca_dir")
+    steps += [f"remove {path}" for path in FORMER_APT_FILES if os.path.exists(path)]
+    steps += _list_missing_prerequisites(node, config, kept_directories, will_start=bool(reasons))
     finish = [] if reasons else _list_finish_steps(node, config)
     reasons += _list_boot_changes(node, config) if reasons and systemd.is_running(node.unit) else []
     changes = (
@@ -95,6 +106,7 @@ def validate_config(node: Node, config: Config) -> Validation:
         errors = []
         reasons = []
         steps = []
+        secret_steps = []
         finish = []
         diffs = {}
     changed_objects = (
@@ -117,11 +129,20 @@ def validate_config(node: Node, config: Config) -> Validation:
         "in_memory": list(filter(is_in_memory, config["data_dir"])),
         "left_behind": abandoned_dirs,
         "has_other_ca": has_other_ca,
+        "needs_secrets": bool(secret_steps),
+        "kept_directories": kept_directories,
         "changed_settings": changed_settings,
         "removed_plugins": removed_plugins,
         "downloads": [{**source, "dest": path} for path, source in config["sources"].items() if path in needed_files],
         "objects": changed_objects,
     }
+
+
+def _leaves_generated_ca(node: Node, config: Config) -> bool:
+    """Return whether a node that trusts a generated CA gets another one, as when all nodes have lost its key."""
+    generation = config["generation"]
+    is_kept = generation["has_ca"] and not generation["is_ca_new"]
+    return uses_generated_ca(node.settings, node.config_dir) and config["settings"].get(TLS) == "true" and not is_kept
 
 
 def _list_changed_settings(node: Node, new_settings: Settings) -> list[str]:
@@ -141,7 +162,7 @@ def _list_restart_reasons(node: Node, config: Config) -> list[str]:
     )
 
 
-def _list_missing_prerequisites(node: Node, config: Config, will_start: bool) -> list[str]:
+def _list_missing_prerequisites(node: Node, config: Config, kept: Sequence[str], will_start: bool) -> list[str]:
     """Return the packages to install, the account to create, and the directories to create or to give to it.
 
     Owners and packages are only checked before a start: a shared file system may always show another owner.
@@ -151,9 +172,11 @@ def _list_missing_prerequisites(node: Node, config: Config, will_start: bool) ->
     if not has_account(grp.getgrnam, node.service.service_group):
         steps.append(f"create group {node.service.service_group}")
     if not has_account(pwd.getpwnam, user):
-        steps.append(f"create user {user}")
+        steps.append(f"create user {user}" + (f" with uid {config['new_uid']}" if config["new_uid"] else ""))
     for entry in config["directory_files"]:
         (directory,) = entry["path"]
+        if directory in kept:
+            continue
         if not os.path.isdir(directory):
             steps.append(f"create {directory}")
         elif will_start and _read_owner(directory) != user and not is_left_alone(directory, entry):
@@ -210,7 +233,7 @@ def _is_same_heap(line: str, heap_bytes: int) -> bool:
 def _check_certificates(node: Node, config: Config) -> list[str]:
     """Warn of the user's certificates. The role renews its own."""
     paths = {str(value) for name, value in config["settings"].items() if name.endswith(".ssl.certificate")}
-    paths -= {file["dest"] for file in config["certificates"]}
+    paths -= {*(file["dest"] for file in config["certificates"]), *secrets.list_copies(config)}
     return check_expiry(node.run, paths, config["config_dir"])
 
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The cluster's own CA and the certificates of its nodes, in a directory of the controller. Uses openssl."""
+"""The cluster's own CA and the certificates of its nodes, in a directory. Uses openssl."""
 
 from __future__ import annotations
 
@@ -16,14 +16,17 @@ from pathlib import Path
 
 from ....host.deletion import remove_tree
 from ....host.files import read_text
+from ....host.git import ignore_in_git
 from ....pipeline.errors import ValidationError
 
 #: in the directory of the CA: the CA that replaces it when a rotation ends
 NEXT_DIR = "next"
+#: for git, also in the directories below
+KEY_FILES = "*.key"
 _NAME = re.compile(r"(\*\.)?[A-Za-z0-9]([A-Za-z0-9_.-]*[A-Za-z0-9])?")
 _SUBJECT_NAME = re.compile(r"(?:DNS|IP Address):([^,\s]+)")
 _RENEW_S = 30 * 86400
-_CA_DAYS = 3650
+CA_DAYS = 3650
 _NEW_KEY = "genpkey -algorithm ec -pkeyopt ec_paramgen_curve:prime256v1 -out".split()
 #: The CA signs nodes only. A node is both client and server of the others.
 _CA_EXTENSIONS = (
@@ -39,7 +42,7 @@ _NODE_EXTENSIONS = (
 def _run_openssl(*arguments: str, is_required: bool = False) -> str:
     """Return the output of openssl, or an empty string if it fails."""
     if not shutil.which("openssl"):
-        raise ValidationError("elasticsearch_ca_dir needs openssl on the controller. Install it")
+        raise ValidationError("openssl is missing on the machine that has the CA. Install it")
     process = subprocess.run(["openssl", *arguments], capture_output=True, text=True, check=False)  # noqa: S603, S607 - from the caller's PATH
     if process.returncode and is_required:
         raise ValidationError(f"openssl {arguments[0]}: {process.stderr.strip()}")
@@ -68,8 +71,6 @@ def format_subject_names(names: Iterable[str]) -> str:
 
 def list_renewal_reasons(directory: str, name: str, names: Iterable[str]) -> list[str]:
     """Return why the certificate of a node has to be made; empty when it is right. Raises ValidationError."""
-    desired_names = format_subject_names(names)
-    crt = f"{directory}/{name}.crt"
     if name == "ca":
         raise ValidationError("ca.crt is the certificate of the CA. Give this host another name in the inventory")
     missing_ca_files = [path for path in (f"{directory}/ca.crt", f"{directory}/ca.key") if not os.path.exists(path)]
@@ -77,7 +78,15 @@ def list_renewal_reasons(directory: str, name: str, names: Iterable[str]) -> lis
         raise ValidationError(
             f"{missing_ca_files[0]} is missing. Restore it from a backup: the nodes trust no other CA"
         )
-    if missing_ca_files or not os.path.exists(crt):
+    reasons = check_certificate(directory, name, names)
+    return ["there is none"] if missing_ca_files else reasons
+
+
+def check_certificate(directory: str, name: str, names: Iterable[str]) -> list[str]:
+    """Return what is wrong with NAME.crt, judged by its key and by ca.crt. Raises ValidationError."""
+    desired_names = format_subject_names(names)
+    crt = f"{directory}/{name}.crt"
+    if not os.path.exists(crt):
         return ["there is none"]
     output = _run_openssl("x509", "-in", crt, "-noout", "-pubkey", "-ext", "subjectAltName")
     current_names = format_subject_names(_SUBJECT_NAME.findall(output))
@@ -101,11 +110,21 @@ def list_lost_names(directory: str, name: str, names: Iterable[str]) -> list[str
 def issue_certificate(directory: str, cluster: str, name: str, names: Iterable[str], days: int) -> None:
     """Make the certificate of a node, and the CA if there is none. Raises ValidationError."""
     os.makedirs(directory, mode=0o700, exist_ok=True)
+    ignore_in_git(directory, KEY_FILES)
     if not os.path.exists(f"{directory}/ca.crt"):
-        _write_certificate(directory, "ca", f"{cluster[:54]} authority", _CA_EXTENSIONS, _CA_DAYS)
-    _write_certificate(
-        directory, name, name[:64], f"{_NODE_EXTENSIONS}subjectAltName = {format_subject_names(names)}\n", days
-    )
+        create_ca(directory, cluster)
+    sign_certificate(directory, name, name, names, days)
+
+
+def create_ca(directory: str, cluster: str) -> None:
+    """Write ca.crt and ca.key. Some clients find a CA by its name alone, so each gets another one."""
+    _write_certificate(directory, "ca", f"{cluster[:45]} authority {secrets.token_hex(4)}", _CA_EXTENSIONS, CA_DAYS)
+
+
+def sign_certificate(directory: str, name: str, subject: str, names: Iterable[str], days: int) -> None:
+    """Write NAME.crt for a node, by the CA in the same directory. Raises ValidationError."""
+    extensions = f"{_NODE_EXTENSIONS}subjectAltName = {format_subject_names(names)}\n"
+    _write_certificate(directory, name, subject[:64], extensions, days)
 
 
 def rotate_certificate(directory: str, cluster: str, name: str, names: Iterable[str], days: int, *, stage: str) -> None:
@@ -114,14 +133,13 @@ def rotate_certificate(directory: str, cluster: str, name: str, names: Iterable[
     ``add_ca`` adds a new CA to ca.crt, ``switch_ca`` signs with it, and ``drop_ca`` removes the former one.
     ``renew`` leaves the CA as it is. Each stage can be repeated.
     """
+    ignore_in_git(directory, KEY_FILES)
     next_dir = Path(directory, NEXT_DIR)
     bundle = Path(directory, "ca.crt")
     if stage == "add_ca":
         next_dir.mkdir(mode=0o700, exist_ok=True)
         if not (next_dir / "ca.crt").exists():
-            # Some clients find a CA by its name alone.
-            subject = f"{cluster[:45]} authority {secrets.token_hex(4)}"
-            _write_certificate(str(next_dir), "ca", subject, _CA_EXTENSIONS, _CA_DAYS)
+            create_ca(str(next_dir), cluster)
         certificates = dict.fromkeys(read_certificates(str(bundle)) + read_certificates(f"{next_dir}/ca.crt"))
         (next_dir / "bundle").write_text("".join(certificates), encoding="ascii")
         (next_dir / "bundle").replace(bundle)
@@ -145,7 +163,7 @@ def _write_certificate(directory: str, name: str, subject: str, extensions: str,
     with tempfile.TemporaryDirectory(dir=directory, prefix=".") as work:
         key = f"{directory}/{name}.key"
         if not _run_openssl("pkey", "-in", key, "-pubout"):
-            key = f"{work}/key"
+            key = f"{work}/new.key"
             _run_openssl(*_NEW_KEY, key, is_required=True)
         Path(work, "extensions").write_text(extensions, encoding="utf-8")
         _run_openssl("req", "-new", "-key", key, "-subj", f"/CN={subject}", "-out", f"{work}/request", is_required=True)

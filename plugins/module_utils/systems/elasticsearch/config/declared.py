@@ -10,6 +10,7 @@ from typing import TypedDict
 from ....pipeline.errors import raise_errors, suggest
 from ....pipeline.types import Variables
 from ..types import ApiObject
+from .schema import to_list
 
 #: built-in users; only their password can be set
 BUILT_IN_USERS = frozenset(
@@ -98,3 +99,18 @@ def _is_mapping(value: object) -> bool:
 
 def _is_list(value: object) -> bool:
     return isinstance(value, Sequence) and not isinstance(value, str)
+
+
+def list_unreplicated_patterns(objects: Sequence[ApiObject]) -> list[str]:
+    """Return the patterns of the index templates that ask for no replica, by themselves or by their components."""
+    components = {entry["name"]: entry["body"] for entry in objects if entry["kind"] == "component_template"}
+    patterns = []
+    for body in (entry["body"] for entry in objects if entry["kind"] == "index_template"):
+        replicas = None
+        for part in (*(components.get(name, {}) for name in to_list(body.get("composed_of"))), body):
+            settings = (part.get("template") or {}).get("settings") or {}
+            settings = {**settings, **(settings.get("index") or {})}
+            replicas = settings.get("index.number_of_replicas", settings.get("number_of_replicas", replicas))
+        if str(replicas) == "0":
+            patterns += to_list(body.get("index_patterns"))
+    return patterns

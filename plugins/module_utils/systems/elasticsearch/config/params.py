@@ -16,13 +16,16 @@ from ....pipeline.types import HostInput, Variables, select_keys
 from ..types import Params, ServiceOptions, TlsOptions
 from . import heap
 from .declared import check_users, list_objects
+from .generated import FIRST_USER
 from .schema import WIPE, check_extra_settings, check_roles, parse_version, to_list
 from .service import PACKAGE_CONFIG, Service
+from .settings import SECURITY
 
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 _CHECKSUM = re.compile(r"(md5|sha1|sha224|sha256|sha384|sha512):[0-9a-f]+")
 #: whole numbers, with the smallest that the server takes
 _MINIMUMS = {"fault_interval_ms": 100, "fault_timeout_ms": 1, "fault_retries": 1, "publish_timeout_ms": 1}
+_NEED_SECURITY = ("transport_tls", "http_tls", "ca_dir", "certificate_names", "security_roles", "users")
 _PORTS = ("http_port", "transport_port")
 _LISTS = "absent_members leaving node_roles data_dir repository_paths certificate_names java_packages".split()
 _TEXTS = "cluster_name node_name zone address transport_address heap wipe_data password former_password".split()
@@ -67,7 +70,13 @@ def parse_params(host_input: HostInput) -> Params:
     size, options = heap.split_heap(variables["heap"], variables["jvm_options"])
     open_ports = _list_open_ports(variables["firewall_openings"]) if variables.get("node_manage_firewall") else None
     node_roles = None if host_input.variables["node_roles"] is None else variables["node_roles"]
-    derived = {"objects": list_objects(variables), "open_ports": open_ports, "node_roles": node_roles}
+    derived = {
+        "objects": list_objects(variables),
+        "open_ports": open_ports,
+        "node_roles": node_roles,
+        "has_transport_tls": bool(variables["transport_tls"]),
+        "security_variables": [key for key in _NEED_SECURITY if variables[key]],
+    }
     tools = variables["__elasticsearch_distribution"]["tool_packages"][variables["install"]]
     return select_keys(Params, {**variables, **derived, "heap": size, "jvm_options": options, "tool_packages": tools})
 
@@ -97,6 +106,8 @@ def _normalize_variables(raw_variables: Variables) -> Variables:
     variables.update({key: posixpath.normpath(raw_variables[key]) for key in _DIRECTORIES})
     for key in ("data_dir", "repository_paths"):
         variables[key] = [posixpath.normpath(path) for path in to_list(raw_variables[key])]
+    if variables["security_enabled"] is None and str(variables["config"].get(SECURITY)).lower() == "false":
+        variables["security_enabled"] = False
     options = raw_variables["jvm_options"]
     variables["jvm_options"] = options.split() if isinstance(options, str) else to_list(options)
     variables["plugins"] = [
@@ -262,17 +273,15 @@ def _check_security(variables: Variables) -> list[str]:
             for option, path in variables[key].items()
             if option.endswith("_file") and path and not posixpath.normpath(path).startswith(f"{directory}/")
         ]
-    if variables["certificate_names"] and not variables["ca_dir"]:
+    if variables["certificate_names"] and variables["transport_tls"] and not variables["ca_dir"]:
         errors.append("elasticsearch_certificate_names needs elasticsearch_ca_dir")
-    if str(variables["config"].get("xpack.security.enabled", is_enabled)).lower() != str(is_enabled).lower():
-        errors.append("elasticsearch_config: remove xpack.security.enabled, and set elasticsearch_security_enabled")
-    if not is_enabled:
-        keys = ("transport_tls", "http_tls", "ca_dir", "security_roles", "users")
-        return errors + [f"elasticsearch_{key} needs elasticsearch_security_enabled" for key in keys if variables[key]]
-    if not variables["transport_tls"] and not variables["ca_dir"]:
-        errors.append("Security needs TLS between nodes: set elasticsearch_ca_dir or elasticsearch_transport_tls")
+    if str(variables["config"].get(SECURITY, is_enabled)).lower() != str(is_enabled).lower():
+        errors.append(f"elasticsearch_config: remove {SECURITY}, and set elasticsearch_security_enabled")
+    if is_enabled is False:
+        keys = [key for key in _NEED_SECURITY if variables[key]]
+        return errors + [f"elasticsearch_{key} needs elasticsearch_security_enabled" for key in keys]
     if variables["ca_dir"] and not variables["ca_dir"].startswith("/"):
         errors.append("elasticsearch_ca_dir must be an absolute path, for example below inventory_dir")
-    if not variables["password"]:
+    if is_enabled and not variables["password"] and variables["user"] != FIRST_USER:
         errors.append(f"elasticsearch_password is empty. The role needs it to log in as {variables['user']}")
     return errors + check_users(variables["users"], variables["user"])

@@ -15,19 +15,12 @@ from ....host.systemd import add_revision
 from ....pipeline.errors import ValidationError, raise_errors
 from ....pipeline.render.templates import Render, Template
 from ....pipeline.rendered_files import RenderedFile, format_location
-from ..types import (
-    Config,
-    ConfigValues,
-    ElasticsearchHost,
-    Files,
-    JvmValues,
-    Settings,
-    UnitValues,
-)
+from ..types import Config, ConfigValues, ElasticsearchHost, Files, JvmValues, Settings, UnitValues
 from . import heap
 from .addresses import resolve_address
 from .entries import list_entries
-from .files import describe_files
+from .files import describe_files, has_security
+from .generated import Generation, uses_generated_ca
 from .params import check_directory
 from .parser import parse_config, parse_jvm_options
 from .schema import parse_version, to_list
@@ -52,7 +45,7 @@ CONFIG = Template(
     "elasticsearch.yml.j2",
     ConfigValues,
     "elasticsearch_config_template",
-    former_defaults={"elasticsearch_node_roles": list(BASIC_ROLES)},
+    former_defaults={"elasticsearch_node_roles": list(BASIC_ROLES), "elasticsearch_security_enabled": False},
 )
 JVM_OPTIONS = Template("elasticsearch", "steadfast.options.j2", JvmValues, "elasticsearch_jvm_options_template")
 UNIT = Template("elasticsearch", "elasticsearch.service.j2", UnitValues, "elasticsearch_unit_template", is_parsed=False)
@@ -99,6 +92,9 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
     }
     if params["install"] != "repository" and not params["home"]:
         sources[download] = params["source"]
+    generation = values["generation"].copy()
+    generation["has_password"] = generation["has_password"] and has_security(settings, version)
+    generation["has_ca"] = generation["has_ca"] and uses_generated_ca(settings, config_dir)
     entries = list_entries(str(settings.get("cluster.name")), data_dirs, log_dirs[0], repository_dirs)
     return {
         "yml": yml,
@@ -125,7 +121,7 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
         "ports": [get_http_port(settings), get_transport_port(settings)],
         "heap": _parse_heap(options, host),
         "java_home": params["java_home"],
-        "packages": [*params["java_packages"], *params["tool_packages"]],
+        "packages": [*params["java_packages"], *params["tool_packages"], *list_tls_packages(generation)],
         "download": download,
         "sources": sources,
         "plugins": {plugin["name"]: plugin.get("checksum", "") for plugin in params["plugins"]},
@@ -133,6 +129,12 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
         "objects": params["objects"],
         "renewal": values["renewal"],
         "certificates": values["certificates"],
+        "lacks_gitignore": values["lacks_gitignore"],
+        "generation": generation,
+        "names": values["names"],
+        "new_uid": values["new_uid"],
+        "uids": values["uids"],
+        "repository_dirs": [path for path in repository_dirs if path not in (*data_dirs, *log_dirs)],
         "user": params["user"],
         "password": params["password"],
         "enabled": params["enabled"],
@@ -140,6 +142,11 @@ def render_config(host: ElasticsearchHost, render: Render) -> Config:
         "is_leaving": params["host"] in params["leaving"],
         "settle_timeout": params["settle_timeout"],
     }
+
+
+def list_tls_packages(generation: Generation) -> list[str]:
+    """Return the packages with which a node makes its certificate. All distributions have this name."""
+    return ["openssl"] if generation["has_ca"] else []
 
 
 def _describe_planned(

@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from fnmatch import fnmatchcase
 
-from ..types import LiveIndex, Snapshot
+from .view import LiveIndex, Snapshot
 
 #: of the names under which a drill restores; nothing else has names that begin so
 PREFIX = "steadfast-restore-drill-"

@@ -20,6 +20,11 @@ PACKAGE_DATA = "/var/lib/elasticsearch"
 ROLE_MARK = "role steadfast.ha"
 #: in the directory of the configuration: the CA that the role has taken from the PKCS#12 files for HTTP
 EXTRACTED_CA = "steadfast-http-ca.crt"
+#: Version 3.0.0 has written these. With Elastic's own line for the same repository, apt then reads no source.
+FORMER_APT_FILES = (
+    "/etc/apt/sources.list.d/steadfast-elasticsearch.sources",
+    "/etc/apt/keyrings/steadfast-elasticsearch.asc",
+)
 
 
 @dataclass(frozen=True)
@@ -70,6 +75,21 @@ class Service:
     def arguments_file(self) -> str:
         """The path of the file with extra server arguments. It exists only while the role bootstraps the node."""
         return f"{self.runtime_dir}/{self.service_name}-forming.env"
+
+    @property
+    def secrets_dir(self) -> str:
+        """The directory of root that has the generated secrets. It does not move with the other directories."""
+        return f"/etc/steadfast-{self.service_name}"
+
+    @property
+    def secrets_file(self) -> str:
+        """The path of the generated password and CA. All members have the same file."""
+        return f"{self.secrets_dir}/secrets.json"
+
+    @property
+    def apt_dir(self) -> str:
+        """The directory that has the source, the key and the lists by which apt downloads the package."""
+        return f"{self.download_dir}/apt"
 
     @property
     def joined_file(self) -> str:

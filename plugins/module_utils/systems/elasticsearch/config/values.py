@@ -5,13 +5,14 @@
 from __future__ import annotations
 
 import os
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from ....host.files import hash_file
+from ....host.git import is_ignored_by_git
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
-from ....pipeline.variables.controller import check_readable, check_writable
+from ....pipeline.variables.controller import check_lasting, check_readable, check_writable
 from ..types import ElasticsearchCluster, Member, Params, State, Values
-from . import certificate
+from . import certificate, protection
 from .addresses import (
     ANY_ADDRESS,
     format_transport,
@@ -26,9 +27,21 @@ from .heap import MIB, compute_heap_bytes
 from .params import check_installation
 from .schema import to_list
 from .settings import BASIC_ROLES, get_roles, has_default_roles
+from .uids import choose_uids
 
 #: Variables that are about the whole cluster. The rules compare the settings of elasticsearch.yml.
 SHARED_VARIABLES = ("ca_dir", "leaving")
+
+
+class _Shared(NamedTuple):
+    """What is the same for all hosts."""
+
+    members: list[Member]
+    absent: list[Member]
+    #: see ``protection``
+    reference: Optional[State]
+    source: str
+    uids: dict[str, Optional[int]]
 
 
 def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
@@ -40,16 +53,26 @@ def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
         for host in cluster.members
     ]
     absent = [member for member in members if member["host"] not in cluster.params]
+    source = protection.find_source(cluster)
+    uids = choose_uids({host: state["accounts"] for host, state in cluster.states.items()})
+    shared = _Shared(
+        members=members,
+        absent=absent,
+        reference=protection.find_reference(cluster.states),
+        source=source,
+        uids={host: uid for host, uid in uids.items() if host not in cluster.shared_params["leaving"]},
+    )
     values = {}
     errors = {}
     for host in cluster.params:
         try:
-            values[host] = _compute_host_values(cluster, host, members, absent)
+            values[host] = _compute_host_values(cluster, host, shared)
         except ValidationError as error:
             errors[host] = error.messages
     raise_errors(_check_shared_variables(cluster) + group_by_message(errors) + _check_local_files(cluster))
     if not cluster.request.verb and any(entry["renewal"] for entry in values.values()):
-        check_can_sign(cluster.shared_params["ca_dir"])
+        is_ca_new = not any(entry["cas"] for entry in values.values())
+        check_can_sign(cluster.shared_params["ca_dir"], must_last=is_ca_new)
     return values
 
 
@@ -110,12 +133,11 @@ def _describe_absent_member(cluster: ElasticsearchCluster, host: str) -> Member:
     }
 
 
-def _compute_host_values(
-    cluster: ElasticsearchCluster, host: str, members: list[Member], absent: list[Member]
-) -> Values:
+def _compute_host_values(cluster: ElasticsearchCluster, host: str, shared: _Shared) -> Values:
     """Return the addresses, seed hosts, heap and certificates of one host. Raises ValidationError."""
     params = cluster.params[host]
     state = cluster.states[host]
+    members = shared.members
     ca_dir = params["ca_dir"]
     memory = state["memory"]
     raise_errors(check_foreign(params, state))
@@ -130,6 +152,7 @@ def _compute_host_values(
     files = {"ca.crt": "ca.crt", "node.key": f"{host}.key", "node.crt": f"{host}.crt"} if ca_dir else {}
     raise_errors(check_readable("elasticsearch_ca_dir", [f"{ca_dir}/{file}" for file in files.values()]))
     renewal = certificate.list_renewal_reasons(ca_dir, host, names) if ca_dir else []
+    generation = protection.plan_generation(params, shared.reference, shared.source, cluster.states[shared.source])
     machines = [member["transport"].rpartition(":")[0] for member in members if is_data_node(member)]
     return {
         "config": {
@@ -144,9 +167,15 @@ def _compute_host_values(
             # On a single machine, the setting would leave every shard without a replica.
             "separates_hosts": 1 < len(set(machines)) < len(machines),
             "data_dirs": params["data_dir"],
+            "security_enabled": protection.choose_security(params, shared.reference),
+            "own_tls": protection.list_own_tls(params, generation),
         },
         "jvm": {"heap_mib": heap // MIB, "options": params["jvm_options"]},
-        "absent_members": absent,
+        "absent_members": shared.absent,
+        "lacks_gitignore": host == cluster.shared_params["host"] and _lacks_gitignore(ca_dir),
+        "generation": generation,
+        "new_uid": shared.uids.get(host) if state["accounts"]["uid"] is None else None,
+        "uids": shared.uids,
         "names": names,
         "renewal": renewal,
         "lost_names": certificate.list_lost_names(ca_dir, host, names) if renewal else [],
@@ -161,6 +190,14 @@ def _compute_host_values(
             for name, file in files.items()
         ],
     }
+
+
+def _lacks_gitignore(directory: str) -> bool:
+    """Return whether git would add the keys of a CA. A directory that is read-only or temporary stays as it is."""
+    variable = "elasticsearch_ca_dir"
+    if not os.path.isdir(directory) or check_writable(variable, directory) or check_lasting(variable, directory):
+        return False
+    return not is_ignored_by_git(directory, certificate.KEY_FILES)
 
 
 def _check_shared_variables(cluster: ElasticsearchCluster) -> list[str]:
@@ -207,7 +244,11 @@ def check_foreign(params: Params, state: State) -> list[str]:
     ]
 
 
-def check_can_sign(directory: str) -> None:
-    """Raise ValidationError unless this user can make certificates in the directory of the CA."""
+def check_can_sign(directory: str, *, must_last: bool) -> None:
+    """Raise ValidationError unless this user can make certificates in the directory of the CA.
+
+    ``must_last``: whether the run writes something there that a later run cannot make again.
+    """
     variable = "elasticsearch_ca_dir"
+    raise_errors(check_lasting(variable, directory) if must_last else [])
     raise_errors(check_writable(variable, directory) + check_readable(variable, [f"{directory}/ca.key"]))

@@ -76,3 +76,69 @@ class NodeView(View):
     """A view, and whether its node runs. The gates take this."""
 
     running: bool
+
+
+class Snapshot(TypedDict, total=False):
+    """A snapshot, or the result of a restore, as the API describes it."""
+
+    snapshot: str
+    state: str
+    start_time_in_millis: int
+    indices: list[str]
+    data_streams: list[str]
+    #: each has the ``indices`` of one part of the system
+    feature_states: list[dict[str, list[str]]]
+    include_global_state: bool
+    shards: dict[str, int]
+    failures: list[dict[str, str]]
+
+
+class LiveIndex(TypedDict):
+    """An index that the cluster has now."""
+
+    #: its data stream, or ''
+    stream: str
+    aliases: list[str]
+    is_system: bool
+    is_closed: bool
+    created_ms: int
+
+
+class Contents(TypedDict):
+    """What a backup or a restore has to know about the cluster."""
+
+    indices: dict[str, LiveIndex]
+    #: those of the index templates for data streams
+    stream_patterns: list[str]
+    #: repository -> its snapshots
+    snapshots: dict[str, list[Snapshot]]
+    #: why the snapshots cannot be read
+    error: str
+
+
+class Backup(TypedDict):
+    """A snapshot repository."""
+
+    name: str
+    #: of its newest complete snapshot; -1 without one
+    age_days: float
+    #: its directory, if that is on the file system of the data
+    beside_data: str
+    error: str
+
+
+class Slow(TypedDict):
+    """The part slow of the facts."""
+
+    #: node -> its roles, as it runs
+    roles: dict[str, list[str]]
+    #: rows of _cat/allocation
+    disks: list[dict[str, str]]
+    backups: list[Backup]
+    expiring: list[str]
+    deprecations: list[str]
+    can_swap: bool
+    #: repository -> why the server's own test has failed. Only on the elected master, and not in a check-up.
+    failed_repositories: dict[str, str]
+    #: each of these keys that could not be read -> why
+    unread: dict[str, str]

@@ -14,6 +14,7 @@ from ....pipeline.types import Arguments
 from ..config.service import Service
 from .api import ApiError
 from .local import Node, locate_node
+from .secrets import add_generated_login
 
 if TYPE_CHECKING:
     from ansible.module_utils.basic import AnsibleModule
@@ -34,7 +35,7 @@ def run_on_node(module: AnsibleModule, work: Callable[[Node], Arguments]) -> Non
     try:
         node = Node(module.run_command, options["user"], options["password"] or "", Service.from_options(options))
         # A step that writes files keeps to the unit of the variables.
-        result = work(locate_node(node, options.get("config_dir", "")))
+        result = work(add_generated_login(locate_node(node, options.get("config_dir", ""))))
     except (ValidationError, ApiError, HostError, OSError) as error:
         result = {"failed": True, "msg": str(error)}
     # With the password "elastic", Ansible would turn every path into /var/lib/********search.

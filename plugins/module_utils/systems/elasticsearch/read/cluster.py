@@ -7,8 +7,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from ....host.client import Endpoint
+from ..config.files import has_security
 from ..rules.node import describe_unassigned
-from ..types import Config, ElasticsearchMember, NodeState, Params, State, Validation
+from ..types import Config, ElasticsearchMember, Params, State, Validation
 from .members import describe_files
 
 
@@ -24,7 +25,7 @@ def list_client_ports(state: State) -> list[Endpoint]:
     return state["endpoints"]
 
 
-def describe_cluster(states: Mapping[str, NodeState]) -> str:
+def describe_cluster(states: Mapping[str, State]) -> str:
     """Return colour, master, votes and versions, and why the cluster is not green."""
     joined = [state for state in states.values() if state["master"]]
     if not joined:
@@ -38,4 +39,15 @@ def describe_cluster(states: Mapping[str, NodeState]) -> str:
         f"Nodes: {', '.join(view['members'])}. Votes: {', '.join(view['voting'] or view['eligible'])}. "
         f"Version: {', '.join(versions)}."
         + "".join(f"\n- {shard_problem}." for shard_problem in describe_unassigned(view["unassigned"]))
+        + _describe_login(view)
     )
+
+
+def _describe_login(state: State) -> str:
+    """Return how the operator reads the secrets that the nodes have generated."""
+    text = ""
+    if state["secrets"]["is_password_used"] and has_security(state["settings"], state["version"]):
+        text += f"\nThe password of the user elastic, on any node: sudo grep password {state['secrets']['path']}"
+    if state["secrets"]["is_ca_used"] and state["ca_file"]:
+        text += f"\nThe CA for clients, on any node: sudo cat {state['ca_file']}"
+    return text

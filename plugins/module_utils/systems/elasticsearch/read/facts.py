@@ -20,6 +20,7 @@ from ..config.yaml_reader import YamlError, read_entries
 from ..types import FileError, Files, NodeState
 from .local import Node, read_version
 from .slow import read_slow
+from .storage import find_unwritable
 from .view import find_unreachable_members
 
 
@@ -32,6 +33,7 @@ def read_facts(node: Node, view: NodeView, parts: Collection[Part], *, is_found:
     # Any user can start a process that names other machines.
     may_probe = not is_found or (server is not None and server.is_proven)
     is_running = view["running"]
+    is_master = view["master"] == view["name"]
     if server:
         unit = server.unit
         pid = server.pid
@@ -55,8 +57,10 @@ def read_facts(node: Node, view: NodeView, parts: Collection[Part], *, is_found:
         "start_programs": [read_start_programs(node.run, unit)] if unit and is_running else [],
         "neighbours": _list_neighbours(view) if server else [],
         "unreachable_members": find_unreachable_members(view) if may_probe else {},
+        "unwritable_repositories": find_unwritable(node) if "files" in parts and view["master"] else {},
+        "unreplicated_patterns": [],
         "files": _read_files(node, view) if "files" in parts and os.path.exists(node.config_file) else None,
-        "slow": read_slow(node) if "slow" in parts and view["master"] else None,
+        "slow": read_slow(node, may_write=is_master and not is_found) if "slow" in parts and view["master"] else None,
     }
     return state
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Optional
 
-from ..types import Contents, LiveIndex, Snapshot
+from ..config.view import Contents, LiveIndex, Snapshot
 from .api import ApiError, Client, Unreachable, format_path
 
 _INDEX_FILTER = (

@@ -14,16 +14,20 @@ from urllib.parse import quote
 from ....host.certificates import WARNING_DAYS
 from ....host.files import read_text
 from ..config.schema import to_list
-from ..types import Backup, Slow
+from ..config.view import Backup, Slow
 from .api import ApiError, Client, Unreachable
 from .local import Node
 from .repositories import choose_snapshot
+from .storage import verify_repositories
 
 _T = TypeVar("_T")
 
 
-def read_slow(node: Node) -> Slow:
-    """Return the answers of a node that has a master. One that fails does not hide the others."""
+def read_slow(node: Node, *, may_write: bool) -> Slow:
+    """Return the answers of a node that has a master. One that fails does not hide the others.
+
+    ``may_write``: whether it lets the server test its repositories.
+    """
     client = node.client
     unread: dict[str, str] = {}
 
@@ -43,6 +47,7 @@ def read_slow(node: Node) -> Slow:
         "expiring": ask("expiring", lambda: _read_expiring(node), []),
         "deprecations": ask("deprecations", lambda: _read_deprecations(client), []),
         "can_swap": ask("can_swap", lambda: _can_swap(client), False),
+        "failed_repositories": ask("failed_repositories", lambda: verify_repositories(client), {}) if may_write else {},
         "unread": unread,
     }
 

@@ -31,6 +31,8 @@ from . import by_hand
 from .facts import read_facts
 from .identity import read_identities
 from .local import Node, locate_node
+from .secrets import describe_secrets
+from .storage import read_accounts
 from .view import (
     ask_node,
 )
@@ -80,6 +82,8 @@ def read_state(
         "trusted_cas": read_certificates(f"{node.config_dir}/certs/ca.crt"),
         "has_former_password": False,
         "contents": None,
+        "secrets": describe_secrets(node),
+        "accounts": read_accounts(service, ()),
         "is_foreign": bool(data and node.settings) and ROLE_MARK not in node.unit_text and not node.is_masked,
         "data": data,
         "joined": service.joined_file if os.path.exists(service.joined_file) else "",

@@ -16,7 +16,8 @@ from .local import LOCAL_NODE, Node
 _FILTER = (
     "blocks,master_node,nodes.*.name,nodes.*.transport_address,metadata.cluster_uuid,metadata.cluster_coordination,"
     "metadata.indices.*.settings.index.auto_expand_replicas,routing_table,"
-    "metadata.indices.*.settings.index.version,metadata.indices.*.settings.index.verified_read_only"
+    "metadata.indices.*.settings.index.version,metadata.indices.*.settings.index.verified_read_only,"
+    "metadata.indices.*.settings.index.store.type"
 )
 #: Elasticsearch's numbers for blocks: of the cluster, with the settings behind them; and of a full or closed index
 _READ_ONLY_BLOCKS = {"6": "cluster.blocks.read_only", "13": "cluster.blocks.read_only_allow_delete"}

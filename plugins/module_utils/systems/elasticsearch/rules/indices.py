@@ -10,9 +10,12 @@ from dataclasses import replace
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Rule
 from ....pipeline.errors import shorten_reasons
-from ..config.view import UnassignedShard
-from ..types import ElasticsearchFacts, ElasticsearchRule
-from .node import WAITS_FOR_NODES, describe_unassigned, list_excluded
+from ..config.addresses import is_data_node
+from ..config.selection import TEMPORARY, get_stream_or_index, is_selected
+from ..config.view import Placement, UnassignedShard
+from ..types import ElasticsearchFacts, ElasticsearchRule, NodeState
+from .layout import describe_node
+from .node import WAITS_FOR_NODES, describe_unassigned
 from .shards import BLOCKED, NO_PLACE, VERSION
 from .views import is_down_on_purpose, list_best_view, list_hosts, list_joined
 
@@ -40,10 +43,10 @@ def _check_unassigned(facts: ElasticsearchFacts) -> Iterator[Finding]:
                     is_intended=bool(copies) and is_down_on_purpose(facts),
                     critical_hosts=list_hosts(facts, only_holders),
                 )
-                yield _weigh(finding, kind, copies, is_drain=bool(list_excluded(view)))
+                yield _weigh(finding, kind, copies, has_other_machine=_has_other_machine(facts))
 
 
-def _weigh(finding: Finding, kind: str, copies: int, *, is_drain: bool) -> Finding:
+def _weigh(finding: Finding, kind: str, copies: int, *, has_other_machine: bool) -> Finding:
     if not copies:
         return replace(finding, stake="service")
     if kind == BLOCKED:
@@ -51,17 +54,41 @@ def _weigh(finding: Finding, kind: str, copies: int, *, is_drain: bool) -> Findi
         return replace(finding, remedy=remedy)
     if kind in (NO_PLACE, VERSION):
         # No fault keeps the copy away, but the number of nodes, a drain or an upgrade.
-        is_intended = finding.is_intended or is_drain
-        return replace(finding, level="high" if copies == 1 else "medium", stake="data", is_intended=is_intended)
+        if copies > 1:
+            return replace(finding, level="medium", stake="data")
+        return _weigh_only_copy(finding, is_declared=not has_other_machine)
     return finding
 
 
+def _weigh_only_copy(finding: Finding, *, is_declared: bool) -> Finding:
+    """Somebody has set the cluster up so, and a run goes on. Verify fails, unless the inventory allows no more."""
+    return replace(finding, stake="data" if is_declared else "failover", is_intended=True)
+
+
+def _has_other_machine(facts: ElasticsearchFacts) -> bool:
+    """Return whether more than one machine is meant to have shards, also one that is down."""
+    hosts = {
+        member.host
+        for member in facts.members
+        if not member.files or is_data_node(describe_node(member.host, member.files))
+    }
+    return len(hosts) + len(facts.absent) > 1
+
+
 def _check_replicas(facts: ElasticsearchFacts) -> Iterator[Finding]:
+    patterns = [pattern for state in facts.runtimes.values() for pattern in state["unreplicated_patterns"]]
     for view in list_best_view(facts):
-        for placement in view["placements"]:
-            if not placement["has_replicas"] and placement["holders"]:
-                text = f"the only copy of {shorten_reasons(placement['indices'])} is on {placement['holders'][0]}"
-                yield Finding("", text, "GET _cat/indices", critical_hosts=list_hosts(facts, placement["holders"]))
+        for placement in _merge_placements(facts, view):
+            if placement["has_replicas"] or not placement["holders"]:
+                continue
+            groups: dict[bool, list[str]] = {}
+            for index in placement["indices"]:
+                is_planned = index.startswith(TEMPORARY) or is_selected(get_stream_or_index(index), patterns)
+                groups.setdefault(is_planned or not _has_other_machine(facts), []).append(index)
+            for is_declared, indices in groups.items():
+                text = f"the only copy of {shorten_reasons(indices)} is on {placement['holders'][0]}"
+                finding = Finding("", text, "GET _cat/indices", critical_hosts=list_hosts(facts, placement["holders"]))
+                yield _weigh_only_copy(finding, is_declared=is_declared)
 
 
 def _check_placement(facts: ElasticsearchFacts) -> Iterator[Finding]:
@@ -70,13 +97,18 @@ def _check_placement(facts: ElasticsearchFacts) -> Iterator[Finding]:
         for member in facts.members:
             if member.runtime:
                 machines[member.runtime["name"]] = facts.get_failure_domain(member.host)
-        reports = [other["placements"] for other in list_joined(facts) if other["master"] == view["master"]]
-        placements = {tuple(placement["holders"]): placement for report in reports for placement in report}
-        for placement in placements.values():
+        for placement in _merge_placements(facts, view):
             places = [machines.get(name, name) for name in placement["holders"]]
             if len(places) > len(set(places)) == 1:
                 text = f"all copies of a shard of {shorten_reasons(placement['indices'])} are on {places[0]}"
-                yield Finding("", text, "GET _cat/shards", critical_hosts=list_hosts(facts, placement["holders"]))
+                finding = Finding("", text, "GET _cat/shards", critical_hosts=list_hosts(facts, placement["holders"]))
+                yield _weigh_only_copy(finding, is_declared=not _has_other_machine(facts))
+
+
+def _merge_placements(facts: ElasticsearchFacts, view: NodeState) -> list[Placement]:
+    """Return the placements that the nodes of one cluster report, each once."""
+    reports = [other["placements"] for other in list_joined(facts) if other["master"] == view["master"]]
+    return list({(*entry["holders"], entry["has_replicas"]): entry for report in reports for entry in report}.values())
 
 
 def _check_write_blocks(facts: ElasticsearchFacts) -> Iterator[Finding]:
@@ -135,7 +167,7 @@ RULES: Sequence[ElasticsearchRule] = (
     Rule(
         "no-replica",
         "high",
-        "data",
+        "failover",
         needs=["runtime"],
         check=_check_replicas,
         title="An index has no replica",
@@ -146,7 +178,7 @@ RULES: Sequence[ElasticsearchRule] = (
     Rule(
         "copies-on-one-machine",
         "high",
-        "data",
+        "failover",
         needs=["runtime", "machine"],
         check=_check_placement,
         title="All copies of a shard are on one machine",

@@ -11,12 +11,12 @@ from ....pipeline.errors import shorten_reasons
 from ..config.schema import to_list
 from ..config.settings import ALLOCATION, EXCLUDED, LAST_COPY, LIMIT
 from ..config.view import NodeView, UnassignedShard, View
-from .shards import BLOCKED, MOVING, NO_PLACE, STUCK
+from .shards import BLOCKED, GIVEN_UP, MOVING, NO_PLACE, STUCK
 
 WAITS_FOR_NODES = "the cluster serves no index, because it waits for more nodes"
 OR_STOP_LAST_COPY = f"If such shards may be unavailable while the node is down, add {LAST_COPY} to -e ha_accept"
 RENEW_CERTIFICATE = (
-    "If it comes from elasticsearch_ca_dir, run steadfast.ha.elasticsearch, which renews it. Otherwise replace its file"
+    "If the role has made it, run steadfast.ha.elasticsearch, which renews it. Otherwise replace its file"
 )
 
 
@@ -53,7 +53,7 @@ def check_no_worse(state: NodeView, known: Collection[str]) -> list[str]:
     return check_joined(state) or describe_unassigned(
         shard
         for shard in state["unassigned"]
-        if shard["kind"] == MOVING or (shard["kind"] == STUCK and shard["shard"] not in known)
+        if shard["kind"] == MOVING or (shard["kind"] in (STUCK, GIVEN_UP) and shard["shard"] not in known)
     )
 
 

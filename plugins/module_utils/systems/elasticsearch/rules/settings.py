@@ -14,7 +14,7 @@ from ....catalogue.rule import Rule
 from ..config.addresses import is_data_node, is_master_eligible
 from ..config.files import get_settings, locate
 from ..config.schema import to_list
-from ..config.settings import ALLOCATION, EXCLUDED, get_roles
+from ..config.settings import ALLOCATION, EXCLUDED, LIMIT, get_roles
 from ..types import ElasticsearchFacts, ElasticsearchMember, ElasticsearchRule, Files
 from . import layout
 from .layout import list_configured, list_nodes
@@ -34,6 +34,13 @@ def _find_settings(pattern: str, harmless: str, facts: ElasticsearchFacts) -> It
         for name, value in get_settings(files).items():
             if re.fullmatch(pattern, name) and value.lower() not in ("", harmless):
                 yield _cite(member, files, name, f"{name} is {value}")
+
+
+def _check_allocation(facts: ElasticsearchFacts) -> Iterator[Finding]:
+    """An operator or a run has set this. New indices then get no replica, and a node that returns gets none back."""
+    for finding in _find_settings(ALLOCATION, "all", facts):
+        remedy = "A run was interrupted. Run the playbook again" if finding.text.endswith(LIMIT) else ""
+        yield replace(finding, is_intended=True, remedy=remedy)
 
 
 def _check_filters(facts: ElasticsearchFacts) -> Iterator[Finding]:
@@ -119,9 +126,9 @@ RULES: Sequence[ElasticsearchRule] = (
     Rule(
         "allocation-off",
         "high",
-        "data",
+        "failover",
         needs=["files"],
-        check=partial(_find_settings, ALLOCATION, "all"),
+        check=_check_allocation,
         title="Shard allocation is limited",
         consequence="Lost copies are not rebuilt",
         remedy="Set it to null, so that lost copies are rebuilt",

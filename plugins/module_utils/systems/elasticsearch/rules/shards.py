@@ -15,6 +15,8 @@ MOVING = "moving"
 NO_PLACE = "no place"
 VERSION = "version"
 STUCK = "stuck"
+#: the cluster has used up its tries, and tries again only when it is asked to
+GIVEN_UP = "given up"
 #: there are other data nodes, but allocation rules leave the shard with one copy
 BLOCKED = "blocked"
 #: how the decider "filter" names the settings with which an operator drains a node
@@ -43,6 +45,7 @@ class Explanation(TypedDict, total=False):
 
     can_allocate: str
     allocate_explanation: str
+    unassigned_info: dict[str, str]
     node_allocation_decisions: list[dict[str, list[_Decider]]]
 
 
@@ -66,6 +69,9 @@ def classify_unassigned(explanation: Explanation, is_limited: bool = False) -> t
         return _classify_layout([deciders for deciders in denials if "same_shard" not in deciders])
     if is_limited and any(set(deciders) == {"enable"} for deciders in candidate_nodes):
         return MOVING, "allocation is still limited for a restart. Run the playbook again"
+    if any(set(deciders) - {"enable"} == {"max_retry"} for deciders in candidate_nodes):
+        cause = explanation.get("unassigned_info", {}).get("details", "").partition("\n")[0][:300]
+        return GIVEN_UP, f"the cluster has given up after several failures ({cause}). Run the playbook to try again"
     if any(_VERSIONS & set(deciders) for deciders in candidate_nodes):
         return VERSION, "its primary is on an upgraded node, and the other nodes are not upgraded yet"
     return STUCK, "; ".join(candidate_nodes[0].values())[:500] or str(explanation.get("allocate_explanation"))
@@ -113,7 +119,9 @@ def summarize_shards(
             holders = sorted(cluster_state["nodes"][node_id]["name"] for node_id in active)
             if index_settings.get("auto_expand_replicas", "false") == "false":
                 copy_counts[index] = max(copy_counts.get(index, 0), len(holders))
-            placements.setdefault((tuple(holders), len(copies) > 1), set()).add(index)
+            # The second copy of a searchable snapshot is in its repository.
+            is_mounted = index_settings.get("store", {}).get("type") == "snapshot"
+            placements.setdefault((tuple(holders), len(copies) > 1 or is_mounted), set()).add(index)
             if len(holders) == 1:
                 only_copies.setdefault(holders[0], set()).add(index)
             if len(holders) == len(copies):
@@ -125,7 +133,7 @@ def summarize_shards(
             else:
                 explanation = explain({"index": index, "shard": int(number), "primary": not holders})
             kind, reason = classify_unassigned(explanation, settings.get(ALLOCATION) == LIMIT)
-            kind = kind if holders or kind == MOVING else STUCK
+            kind = kind if holders or kind in (MOVING, GIVEN_UP) else STUCK
             if kind == BLOCKED and len(holders) > 1:
                 kind = NO_PLACE
             unassigned.append({"shard": f"{index}[{number}]", "holders": holders, "kind": kind, "why": reason})

@@ -9,7 +9,8 @@ from collections.abc import Callable, Iterator, Sequence
 from ....catalogue.finding import Finding, NotChecked, Outcome
 from ....catalogue.rule import Rule
 from ..config.files import get_settings, locate
-from ..types import ElasticsearchFacts, ElasticsearchRule, NodeState, Slow
+from ..config.view import Slow
+from ..types import ElasticsearchFacts, ElasticsearchRule, NodeState
 from .node import compute_reserve
 from .views import list_best_view
 
@@ -68,6 +69,22 @@ def _check_backup(_state: NodeState, slow: Slow) -> Iterator[Outcome]:
         yield Finding("", text, "GET _snapshot")
 
 
+def _check_repositories(facts: ElasticsearchFacts) -> Iterator[Outcome]:
+    """Clients are served meanwhile. So only verify fails for it: a drain or a restart must stay possible."""
+    unwritable = set()
+    for member in facts.running:
+        for name, reason in (member.runtime["unwritable_repositories"] if member.runtime else {}).items():
+            unwritable.add(name)
+            yield Finding(member.host, reason, "GET _snapshot", name, member.instance, is_intended=True)
+    for state in list_best_view(facts):
+        if slow := state["slow"]:
+            if "failed_repositories" in slow["unread"]:
+                yield NotChecked(slow["unread"]["failed_repositories"])
+            for name, error in slow["failed_repositories"].items():
+                if name not in unwritable:
+                    yield Finding("", error, f"POST _snapshot/{name}/_verify", name, is_intended=True)
+
+
 def _check_deprecations(_state: NodeState, slow: Slow) -> Iterator[Outcome]:
     for text in slow["deprecations"]:
         yield Finding("", text, "GET _migration/deprecations")
@@ -102,6 +119,17 @@ RULES: Sequence[ElasticsearchRule] = (
         consequence="Its copies are not rebuilt, and a full disk makes indices read-only",
         remedy="Delete indices, or add disks",
         source="elastic/elasticsearch#25541",
+    ),
+    Rule(
+        "repository-unwritable",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_repositories,
+        title="A node cannot write to a snapshot repository",
+        consequence="Snapshots fail, at the latest when that node takes over a shard",
+        remedy="Mount the same storage on all nodes, and give their account the uid of its owner",
+        source="Elasticsearch manual: Shared file system repository",
     ),
     Rule(
         "keystore-expires",

@@ -9,7 +9,7 @@ import time
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from ....pipeline.errors import ValidationError, shorten_reasons, suggest
+from ....pipeline.errors import ValidationError, raise_errors, shorten_reasons, suggest
 from ....pipeline.plan import Plan, Step
 from ....pipeline.types import Arguments
 from ..change.gates import select_checks, warn_of_unchecked_room
@@ -21,8 +21,9 @@ from ..config.selection import (
     list_missing,
     select_saved,
 )
+from ..config.view import Contents, Snapshot
 from ..read.repositories import choose_snapshot
-from ..types import Contents, ElasticsearchCluster, Snapshot
+from ..types import ElasticsearchCluster
 from .plans import find_master
 
 _OTHERS_SHOWN = 3
@@ -44,11 +45,13 @@ class _Location(NamedTuple):
 def plan_backup(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan that takes a snapshot. Raises ValidationError."""
     location = _locate_backup(cluster)
-    repository, name = location.repository, location.name
+    repository = location.repository
+    name = location.name
     if not re.fullmatch(r"([a-z0-9][a-z0-9._-]*)?", name):
         raise ValidationError(f"ha_backup: invalid snapshot name {name!r}. Use small letters, digits, '.', '_' and '-'")
     if name in (snapshot["snapshot"] for snapshot in location.snapshots):
         raise ValidationError(f"ha_backup: {repository}/{name} exists. Use another name, or only {repository}")
+    raise_errors(_list_unwritable(cluster, repository))
     patterns = cluster.shared_params["snapshot_indices"]
     reason = f"of the indices and data streams {', '.join(patterns)}"
     return Plan(
@@ -85,7 +88,8 @@ def plan_restore(cluster: ElasticsearchCluster) -> Plan:
     live = location.contents["indices"]
     saved = select_saved(snapshot, live, patterns)
     if not saved:
-        raise ValidationError(f"{label} has no index that elasticsearch_snapshot_indices matches")
+        text = _describe_snapshot(location, snapshot)
+        raise ValidationError(f"{label} has no index that elasticsearch_snapshot_indices matches. {text}".rstrip("."))
     existing = {*live, *(index["stream"] for index in live.values())}
     # A backing index that a data stream no longer has was deleted for its age. It would not be a part of it again.
     gone = [name for name in saved if name not in live and get_stream_or_index(name) not in existing]
@@ -145,8 +149,17 @@ def _locate_backup(cluster: ElasticsearchCluster) -> _Location:
     if repository not in repositories:
         raise ValidationError(f"ha_backup has to name a snapshot repository, not {suggest(location, repositories)}")
     if contents["error"]:
-        raise ValidationError(contents["error"])
+        raise ValidationError(*_list_unwritable(cluster, repository), contents["error"])
     return _Location(master, contents, repository, name)
+
+
+def _list_unwritable(cluster: ElasticsearchCluster, repository: str) -> list[str]:
+    """Return an error for each node that cannot write to a repository."""
+    return [
+        f"{host} cannot use the repository {repository}: {reason}"
+        for host, state in cluster.states.items()
+        if (reason := state["unwritable_repositories"].get(repository))
+    ]
 
 
 def _find_snapshot(location: _Location) -> Snapshot:

@@ -10,6 +10,7 @@ from ....drill.probe.spec import Address, ProbeOptions
 from ....drill.profile import Bound, ClientFile, Effect, Profile
 from ....pipeline.errors import ValidationError, raise_errors
 from ....pipeline.operations.drill import DrillQuery, format_timer
+from ..config.generated import extract_password
 from ..config.settings import ALLOCATION, HTTP_TLS, SECURITY, compute_full_disk_ms, get_http_port
 from ..types import State
 
@@ -59,6 +60,8 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     password = query.get_variable(holder, "elasticsearch_password")
     if password and state["settings"].get(SECURITY) != "false":
         files["password_file"] = ClientFile(text=password)
+    elif state["secrets"]["is_password_used"] and state["settings"].get(SECURITY) != "false":
+        files["password_file"] = ClientFile(holder, state["secrets"]["path"], extract=extract_password)
     first, *others = (
         Address(_find_address(node_state), get_http_port(node_state["settings"]))
         for node_state in query.states.values()

@@ -8,12 +8,14 @@ from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ....pipeline.operations.verbs import select_secrets
 from ....pipeline.plan import Plan, Step
 from ..change.check import is_secured
+from ..change.secrets import list_copies
+from ..config.generated import BOOTSTRAP_PASSWORD
 from ..config.values import check_can_sign
 from ..types import ElasticsearchCluster
 from .plans import find_master
-from .secret_change import BOOTSTRAP_PASSWORD
 
 _COMMAND = "steadfast.ha.elasticsearch_rotate"
+_CONSENT = "Elasticsearch has only one password for {user}. Its clients fail until they have the new one"
 #: The stages of ``certificate.rotate_certificate``. All nodes finish one before the next begins.
 _STAGES = {
     "renew": "load a new key and certificate",
@@ -30,31 +32,46 @@ def plan_rotate(cluster: ElasticsearchCluster) -> Plan:
     config = cluster.configs[master]
     request = cluster.request
     http_certificate = config["settings"].get("xpack.security.http.ssl.certificate")
-    has_clients = any(file["dest"] == http_certificate for file in config["certificates"])
+    is_generated = config["generation"]["has_ca"]
+    own_files = list_copies(config) if is_generated else [file["dest"] for file in config["certificates"]]
+    has_clients = http_certificate in own_files
     default = "certificates" if has_clients and not request.revoke else "ca"
     names = select_secrets(request, ("certificates", "ca", "password"), [default])
     if not is_secured(config):
-        return Plan(outcome="This cluster has no secrets, because elasticsearch_security_enabled is false.")
+        return Plan(outcome="This cluster has no secrets, because it has no security.")
     hosts = [host for host in cluster.states if host not in params["leaving"]]
     if "password" in names:
         if len(names) > 1:
             raise ValidationError("ha_secrets: rotate the password in a run of its own")
+        if config["generation"]["has_password"]:
+            return _plan_generated_password(cluster, hosts)
         return _plan_password(cluster, master, hosts)
-    _check_own_ca(cluster, hosts)
-    check_can_sign(params["ca_dir"])
+    if is_generated:
+        _check_generated(cluster)
+        bundle = own_files[0]
+    else:
+        _check_own_ca(cluster, hosts)
+        check_can_sign(params["ca_dir"], must_last=True)
+        bundle = f"{params['ca_dir']}/ca.crt"
     stages = ["renew"]
     outcome = f"Each node has a new key. To make the former ones invalid: {_COMMAND} -e ha_secrets=ca"
     if "ca" in names:
-        stages, outcome = _choose_ca_stages(cluster, hosts, has_clients)
-    effects = {"switch_ca": f"those without the new {params['ca_dir']}/ca.crt cannot connect"} if has_clients else {}
+        stages, outcome = _choose_ca_stages(cluster, hosts, bundle, has_clients)
+    effects = {"switch_ca": f"those without the new {bundle} cannot connect"} if has_clients else {}
     return Plan(
         steps=[Step(", ".join(hosts), _STAGES[stage], "rotation", effects.get(stage, "nothing")) for stage in stages],
-        details={"hosts": hosts, "stages": stages},
+        details={"hosts": hosts, "stages": stages, "is_generated": is_generated},
         warnings=[
             f"{host} is absent. When it is back, run steadfast.ha.elasticsearch" for host in params["absent_members"]
         ],
         outcome=outcome,
     )
+
+
+def _check_generated(cluster: ElasticsearchCluster) -> None:
+    """Raise ValidationError unless the nodes have the secrets that the inventory leaves to them."""
+    if not all(config["generation"]["revision"] for config in cluster.configs.values()):
+        raise ValidationError("the nodes have no generated secrets yet. Run steadfast.ha.elasticsearch first")
 
 
 def _check_own_ca(cluster: ElasticsearchCluster, hosts: list[str]) -> None:
@@ -74,25 +91,54 @@ def _check_own_ca(cluster: ElasticsearchCluster, hosts: list[str]) -> None:
     raise_errors(group_by_message(errors))
 
 
-def _choose_ca_stages(cluster: ElasticsearchCluster, hosts: list[str], has_clients: bool) -> tuple[list[str], str]:
+def _choose_ca_stages(
+    cluster: ElasticsearchCluster, hosts: list[str], bundle: str, has_clients: bool
+) -> tuple[list[str], str]:
     """Return the stages that replace the CA, and the outcome. Clients need time to get the new one."""
-    values = cluster.values[hosts[0]]
     done = "The nodes use the new CA, and no longer trust the former one."
     if not cluster.request.revoke:
         if not has_clients:
             return ["add_ca", "switch_ca", "drop_ca"], done
         return ["add_ca"], (
-            f"{cluster.shared_params['ca_dir']}/ca.crt now has the former and the new CA. Give that file to all "
+            f"{bundle} now has the former and the new CA. Give that file to all "
             f"clients. Then run {_COMMAND} -e ha_secrets=ca -e ha_revoke=yes"
         )
-    trusted = [cluster.states[host]["trusted_cas"] for host in hosts]
-    if not values["next_ca"]:
-        if all(cas == values["cas"] for cas in trusted):
+    has_next, is_everywhere = _find_next_ca(cluster, hosts)
+    if not has_next:
+        if is_everywhere:
             return [], "There is no former CA to revoke."
         return ["drop_ca"], done
-    if not all(values["next_ca"] in cas for cas in trusted):
+    if not is_everywhere:
         raise ValidationError("ha_revoke: not all nodes trust the new CA yet. First run this without ha_revoke")
     return ["switch_ca", "drop_ca"], done
+
+
+def _find_next_ca(cluster: ElasticsearchCluster, hosts: list[str]) -> tuple[bool, bool]:
+    """Return whether a rotation has added a CA, and whether all nodes trust what they should by now."""
+    generation = cluster.configs[hosts[0]]["generation"]
+    if generation["has_ca"]:
+        has_next = cluster.states[generation["source"]]["secrets"]["ca_count"] > 1
+        return has_next, not any(cluster.validations[host]["needs_secrets"] for host in hosts)
+    values = cluster.values[hosts[0]]
+    trusted = [cluster.states[host]["trusted_cas"] for host in hosts]
+    if values["next_ca"]:
+        return True, all(values["next_ca"] in cas for cas in trusted)
+    return False, all(cas == values["cas"] for cas in trusted)
+
+
+def _plan_generated_password(cluster: ElasticsearchCluster, hosts: list[str]) -> Plan:
+    _check_generated(cluster)
+    user = cluster.shared_params["user"]
+    path = cluster.states[hosts[0]]["secrets"]["path"]
+    return Plan(
+        steps=[
+            Step(", ".join(hosts), f"write a new password into {path} and the keystore", "rotation"),
+            Step("cluster", f"set the password of {user}", "rotation", "the former password stops working at once"),
+        ],
+        details={"hosts": hosts, "is_generated": True},
+        consent=_CONSENT.format(user=user),
+        outcome=f"{user} has a new password. To read it, run on a node: sudo grep password {path}",
+    )
 
 
 def _plan_password(cluster: ElasticsearchCluster, master: str, hosts: list[str]) -> Plan:
@@ -107,10 +153,9 @@ def _plan_password(cluster: ElasticsearchCluster, master: str, hosts: list[str])
             outcome="The cluster has the password of the inventory. To change it, put the new one into "
             "elasticsearch_password, and the present one into elasticsearch_former_password."
         )
-    consent = f"Elasticsearch has only one password for {user}. Its clients fail until they have the new one"
     return Plan(
         steps=steps,
-        details={"hosts": [master, *stale]},
-        consent=consent if is_pending else "",
+        details={"hosts": [master, *stale], "is_generated": False},
+        consent=_CONSENT.format(user=user) if is_pending else "",
         outcome=f"{user} has the new password. Remove elasticsearch_former_password from the inventory.",
     )

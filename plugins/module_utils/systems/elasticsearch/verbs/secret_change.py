@@ -16,19 +16,17 @@ from ....host.copies import pin_file
 from ....host.files import write_atomically
 from ....pipeline.errors import ValidationError
 from ..change import keystore
+from ..config.generated import BOOTSTRAP_PASSWORD
 from ..config.settings import get_transport_port
 from ..read.local import Node, choose_host, choose_login
 from ..types import Config
 
-BOOTSTRAP_PASSWORD = "bootstrap.password"  # noqa: S105 - a name or text, no secret
 
-
-def load_certificates(node: Node, config: Config, texts: Sequence[str]) -> None:
+def load_certificates(node: Node, config: Config, paths: Sequence[str], texts: Sequence[str]) -> None:
     """Write CA, key and certificate, and wait until the node uses them. Raises ValidationError.
 
     The server reads all three again when one has changed. So the new certificate shows that it has the CA, too.
     """
-    paths = [file["dest"] for file in config["certificates"]]
     for path, text in zip(paths, texts):
         write_atomically(path, text.encode(), 0o640, "root", node.service.service_group)
     deadline = time.monotonic() + config["settle_timeout"]

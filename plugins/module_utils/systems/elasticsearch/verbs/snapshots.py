@@ -18,9 +18,10 @@ from ..config.selection import (
     select_live,
     select_saved,
 )
+from ..config.view import LiveIndex, Snapshot
 from ..read.api import ApiError, Client, format_path
 from ..read.repositories import read_indices
-from ..types import LiveIndex, Snapshot
+from ..read.storage import verify_repository
 
 _WAIT = {"wait_for_completion": "true"}
 #: With these, a lifecycle policy would work on the copies of a drill, or the drill could not count or delete them.
@@ -45,6 +46,9 @@ class RequestBody(TypedDict, total=False):
 
 def take_snapshot(client: Client, repository: str, name: str, patterns: Sequence[str], wait_s: float) -> Snapshot:
     """Take a snapshot, and return it. Raises ValidationError unless it has all that matches; Unreachable, ApiError."""
+    # A node that lacks the shared mount would write its shards to its own disk, and report success.
+    if error := verify_repository(client, repository):
+        raise ValidationError(f"not all nodes can use the repository {repository}: {error}")
     before = read_indices(client)
     body = build_snapshot_request(before, patterns)
     response = client.call("PUT", format_path("_snapshot", repository, name), body, _WAIT, wait_s)

@@ -11,6 +11,7 @@ from ....host.directories import DirectoryNeed, require_trusted
 from ....uninstall.types import RETURN_NOTE, Footprint
 from ..change import keystore
 from ..config.entries import CONFIG_FILES, PACKAGE_FILES, list_config_entries, list_entries
+from ..config.generated import TLS_FILES, locate_copy
 from ..config.service import PACKAGE_CONFIG, PACKAGE_DATA, PACKAGE_HOME, Service
 from ..types import Config, Params
 
@@ -52,6 +53,8 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[C
         secrets=[
             f"{config_dir}/{keystore.FILE}",
             *(file["dest"] for file in (config["certificates"] if config else ())),
+            *(locate_copy(config_dir, name) for name in TLS_FILES.values()),
+            service.secrets_dir,
             service.staging_dir,
             service.backup_dir,
         ],
