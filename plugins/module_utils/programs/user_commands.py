@@ -18,6 +18,7 @@ from .accounts import look_up_user
 
 #: An error begins like this if the command has not run. That says nothing about the service.
 NOT_STARTED = "cannot be started"
+ROUTED_ELSEWHERE = "status_command says that it is routed elsewhere"
 _POLL_SECONDS = 0.5
 
 
@@ -63,7 +64,7 @@ def ask_status_command(command: Sequence[str], timeout_s: float, is_wanted: Call
     """Return why a cloud address is not known to be routed to this node, or ''."""
     error = run_user_command(command, "root", timeout_s, is_wanted=is_wanted)
     if error == "exit code 1":
-        return "status_command says that it is routed elsewhere"
+        return ROUTED_ELSEWHERE
     return error and f"status_command fails: {error}"
 
 

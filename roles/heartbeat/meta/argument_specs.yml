@@ -201,6 +201,11 @@ argument_specs:
                 type: float
                 default: 30
                 description: Seconds after which a call is ended, and made again.
+              interval:
+                type: int
+                default: 90
+                description: Seconds between two calls of C(status_command). Raise it if the provider limits your calls. Repeated moves are up to
+                  four intervals apart.
         description:
           - What moves between the nodes. Each entry becomes one line of haresources and moves as a whole.
           - A group that is removed here is released on the nodes.

@@ -194,6 +194,11 @@ argument_specs:
                 type: float
                 default: 30
                 description: Seconds after which a command is ended.
+              interval:
+                type: int
+                default: 90
+                description: Seconds between two calls of C(status_command). Raise it if the provider limits your calls. Repeated moves are up to
+                  four intervals apart.
           auth:
             type: dict
             default: {}

@@ -783,6 +783,11 @@ argument_specs:
                 type: float
                 default: 30
                 description: Seconds that each command may take.
+              interval:
+                type: int
+                default: 90
+                description: Seconds between two calls of C(status_command). Raise it if the provider limits your calls. Repeated moves are up to
+                  four intervals apart.
           meta:
             type: dict
             default: {}

@@ -39,7 +39,7 @@ def parse_health_check(words: Sequence[Word], rest: Word) -> HealthCheck:
 
 def parse_cloud_command(words: Sequence[Word], rest: Word) -> CloudCommand:
     """Parse the words after the directive, as :func:`parse_health_check` does."""
-    return CloudCommand(**_parse_fields(words, rest, ("timeout",), ("assign", "status")))
+    return CloudCommand(**_parse_fields(words, rest, ("timeout", "interval"), ("assign", "status")))
 
 
 def _parse_fields(words: Sequence[Word], rest: Word, options: Sequence[str], kinds: Sequence[str]) -> dict[str, Any]:

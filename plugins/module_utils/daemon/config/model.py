@@ -154,6 +154,7 @@ class CloudCommand:
     kind: str  # assign or status
     target: tuple[str, ...]
     timeout_ms: int = 30000
+    interval_ms: int = 90000  # of the status command; without one, of the assign command
 
 
 @dataclass(frozen=True)

@@ -22,6 +22,8 @@ class CloudAddress(_Status):
     assign_command: str
     #: seconds for each command
     timeout: float
+    #: seconds between two calls of the status command
+    interval: int
 
 
 def check_cloud_address(variable: str, address: CloudAddress) -> list[str]:
@@ -32,8 +34,9 @@ def check_cloud_address(variable: str, address: CloudAddress) -> list[str]:
             errors.append(f"{variable}.{key}: begin it with the full path of a program, and close its quotes")
         elif isinstance(command, str) and needs_shell(command):
             errors.append(f"{variable}.{key}: {NO_SHELL}")
-    if not 1 <= address["timeout"] <= LONGEST_S:
-        errors.append(f"{variable}.timeout: set it to 1 second or more, and at most a day")
+    for key, seconds in (("timeout", address["timeout"]), ("interval", address["interval"])):
+        if not 1 <= seconds <= LONGEST_S:
+            errors.append(f"{variable}.{key}: set it to 1 second or more, and at most a day")
     return errors
 
 

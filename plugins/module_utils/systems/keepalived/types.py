@@ -217,6 +217,8 @@ class Delays(TypedDict):
     firewall: float
     #: until a call to the provider has ended
     cloud: float
+    #: until the master notices that another node has taken its cloud address
+    cloud_repeat: float
 
 
 class VirtualService(TypedDict):

@@ -179,7 +179,7 @@ def test_the_master_repeats_a_failed_call_and_takes_the_address_back(tmp_path: P
     wait_for() {{ until "$@"; do sleep 0.2; done; }}
     ip route add blackhole 192.0.2.0/24 table 7
     while sleep 0.5; do
-        ./steadfast-run cloud id=a user=root timeout=9 table=7 -- /bin/touch /run/api/here + {status}
+        ./steadfast-run cloud id=a user=root timeout=9 repeat=1 table=7 -- /bin/touch /run/api/here + {status}
     done &
     wait_for grep -qs 'assign_command fails' $RESULTS/a.json
     mkdir /run/api

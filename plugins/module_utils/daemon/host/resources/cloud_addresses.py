@@ -3,8 +3,8 @@
 """Lets a provider route an address to this node, for as long as this node announces its group.
 
 One call is not enough. A slow call of the former holder may take effect later, and a peer may have held the group
-without this node ever hearing of it. So the route is checked again, often at first: by the status command, or without
-one by assigning again. No takeover, hand-over or heartbeat waits for a call.
+without this node ever hearing of it. So the route is checked again, as ``CallSchedule`` says: by the status command, or
+without one by assigning again. No takeover, hand-over or heartbeat waits for a call.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Callable
 
+from ....programs.cloud_calls import CallSchedule
 from ...protocol.clock import SECOND
 from ...protocol.effects import Level
 from ...protocol.reasons import Problem
@@ -24,11 +25,8 @@ if TYPE_CHECKING:
     from ..loop import Loop, Timer
     from ..process.worker import Outcome, Runner
 
-#: The pause between two calls is half of the time since the announcement, within these limits.
+#: between the last call and the one for a new announcement
 SHORTEST_PAUSE_NS = 1 * SECOND
-LONGEST_PAUSE_NS = 10 * SECOND
-#: The limit for an assignment that is only repeated as a precaution.
-LONGEST_REPEAT_NS = 60 * SECOND
 _ROUTED_ELSEWHERE = 1
 
 
@@ -41,7 +39,6 @@ class _Route:
         self.error = ""  # why it may not lead here
         self.is_busy = False
         self.is_outdated = False  # the group was announced after the last call began
-        self.announced_ns = 0
         self.called_ns = -SHORTEST_PAUSE_NS
         self.timer: Timer | None = None
 
@@ -80,9 +77,8 @@ class CloudAddresses:
             return
         route.error = f"{_describe_command(route.commands['assign'])} has not ended yet"
         route.is_outdated = True
-        route.announced_ns = self._loop.now()
         if not route.is_busy:
-            self._schedule(route, "assign", route.called_ns + SHORTEST_PAUSE_NS - self._loop.now())
+            self._begin_calls(route)
 
     def list_problems(self) -> list[Problem]:
         """Return a problem for each held group whose address may lead elsewhere."""
@@ -95,12 +91,19 @@ class CloudAddresses:
     def _build_facts(self, route: _Route) -> dict[str, str]:
         return {"group": route.key, "node": self._node, "detail": route.error}
 
-    def _schedule(self, route: _Route, kind: str, pause_ns: int) -> None:
+    def _begin_calls(self, route: _Route) -> None:
+        interval_s = route.commands.get("status", route.commands["assign"]).interval_ms / 1000
+        start_ns = max(self._loop.now(), route.called_ns + SHORTEST_PAUSE_NS)
+        self._set_timer(route, CallSchedule(interval_s, start_ns / SECOND, has_status="status" in route.commands))
+
+    def _set_timer(self, route: _Route, schedule: CallSchedule) -> None:
         if route.timer is not None:
             route.timer.cancel()
-        route.timer = self._loop.call_at(self._loop.now() + max(0, pause_ns), partial(self._call, route, kind))
+        kind, due_s = schedule.get_next_call()
+        due_ns = max(self._loop.now(), round(due_s * SECOND))
+        route.timer = self._loop.call_at(due_ns, partial(self._call, route, schedule, kind))
 
-    def _call(self, route: _Route, kind: str) -> None:
+    def _call(self, route: _Route, schedule: CallSchedule, kind: str) -> None:
         if not self._is_wanted(route):
             return
         command = route.commands[kind]
@@ -108,26 +111,27 @@ class CloudAddresses:
         route.is_outdated = False
         route.called_ns = self._loop.now()
         task = build_command_task(command.target, "root", command.timeout_ms, systemd=self._systemd)
-        self._runner.run(task, partial(self._on_result, route, command))
+        self._runner.run(task, partial(self._on_result, route, schedule, command))
 
-    def _on_result(self, route: _Route, command: CloudCommand, outcome: Outcome) -> None:
+    def _on_result(self, route: _Route, schedule: CallSchedule, command: CloudCommand, outcome: Outcome) -> None:
         route.is_busy = False
         if not self._is_wanted(route):
             return
         if route.is_outdated:
-            self._schedule(route, "assign", route.called_ns + SHORTEST_PAUSE_NS - self._loop.now())
+            self._begin_calls(route)
             return
-        pause_ns = max(SHORTEST_PAUSE_NS, (self._loop.now() - route.announced_ns) // 2)
-        has_status = "status" in route.commands
-        if not outcome.ok:
-            is_new = not route.error
-            self._set_error(route, describe_failure(command, outcome))
-            self._schedule(route, "assign", 0 if is_new else min(pause_ns, LONGEST_PAUSE_NS))
-        elif has_status and command.kind == "assign":
-            self._schedule(route, "status", 0)
+        now_s = self._loop.now() / SECOND
+        if command.kind == "assign":
+            schedule.note_assignment(now_s, has_succeeded=outcome.ok)
+        elif outcome.ok or _is_routed_elsewhere(command, outcome):
+            schedule.note_route(now_s, is_here=outcome.ok)
         else:
+            schedule.note_unknown_route(now_s)
+        if not outcome.ok:
+            self._set_error(route, describe_failure(command, outcome))
+        elif command.kind == "status" or "status" not in route.commands:
             self._set_error(route, "")
-            self._schedule(route, command.kind, min(pause_ns, LONGEST_PAUSE_NS if has_status else LONGEST_REPEAT_NS))
+        self._set_timer(route, schedule)
 
     def _set_error(self, route: _Route, error: str) -> None:
         if error != route.error:
@@ -138,9 +142,13 @@ class CloudAddresses:
 
 def describe_failure(command: CloudCommand, outcome: Outcome) -> str:
     """Return what a call means that has not exited with 0."""
-    if command.kind == "status" and outcome.code == _ROUTED_ELSEWHERE and not find_start_error(outcome):
+    if _is_routed_elsewhere(command, outcome):
         return f"{_describe_command(command)} says that it is routed elsewhere"
     return f"{_describe_command(command)} fails: {outcome.describe()}"
+
+
+def _is_routed_elsewhere(command: CloudCommand, outcome: Outcome) -> bool:
+    return command.kind == "status" and outcome.code == _ROUTED_ELSEWHERE and not find_start_error(outcome)
 
 
 def _describe_command(command: CloudCommand) -> str:

@@ -9,6 +9,7 @@ import re
 from collections.abc import Collection, Iterable
 from urllib.parse import urlsplit
 
+from ....programs.cloud_calls import DEFAULT_INTERVAL_S, LONGEST_PAUSE_INTERVALS
 from ..types import Delays
 from .calls import CLOUD_ADDRESS, Call, compute_period_s, list_calls
 from .errors import TRACK_DEFINITIONS
@@ -131,13 +132,16 @@ def _compute_delays(calls: Iterable[Call]) -> Delays:
         text = call.options.get(keyword) or get_value(call.section.block, keyword)
         return float(text) if text.replace(".", "", 1).isdecimal() else default
 
-    delays = Delays(check=0, firewall=0, cloud=0)
+    delays = Delays(check=0, firewall=0, cloud=0, cloud_repeat=0)
     for call in calls:
         interval = get_number(call, "interval", 1)
         timeout = get_number(call, "timeout", interval)
         fall = get_number(call, "fall", 1)
         if call.kind == "cloud":
             delays["cloud"] = max(delays["cloud"], interval + timeout)
+            intervals = 1 if call.status_command else LONGEST_PAUSE_INTERVALS
+            repeat = intervals * get_number(call, "repeat", DEFAULT_INTERVAL_S)
+            delays["cloud_repeat"] = max(delays["cloud_repeat"], repeat)
         elif call.kind == "health":
             delays["check"] = max(delays["check"], compute_health_check_s(interval, timeout, fall))
         elif call.section.value.startswith(FIREWALL_CHECK):

@@ -44,7 +44,8 @@ def build_scripts(instance: ScriptedInstance, variables: RoleParams) -> list[Scr
         name = CLOUD_ADDRESS + instance["name"]
         table = _FIRST_TABLE + int(hash_text(f"{variables['service_name']} {name}")[:6], 16)
         commands = [_encode(shlex.split(text)) for text in (cloud["assign_command"], cloud.get("status_command", ""))]
-        arguments = f"user=root timeout={cloud['timeout']:g} table={table} -- {' + '.join(commands)}".strip()
+        options = f"user=root timeout={cloud['timeout']:g} repeat={cloud['interval']} table={table}"
+        arguments = f"{options} -- {' + '.join(commands)}".strip()
         line = _format_line(variables, "cloud", name, arguments)
         route = f"blackhole 192.0.2.0/24 table {table}"
         # It is no check, and must not end the mastership.

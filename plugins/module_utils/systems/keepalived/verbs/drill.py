@@ -11,9 +11,6 @@ from ..config.calls import RUNNER
 from ..config.timing import compute_bounds
 from ..types import Delays, State
 
-#: how often the master makes sure of a cloud address, as in config/runner/cloud.py
-_CLOUD_REPEAT_MS = 10_000
-
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
     """Return the profile of one VRRP instance. Raises ValidationError."""
@@ -30,7 +27,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     # The backup with the highest priority has the shortest skew, and takes over.
     successor = instances[(backups or [service.holder])[0]]
     advert_s = successor["advert_interval"]
-    delays = state["delays"].get(name, Delays(check=0, firewall=0, cloud=0))
+    delays = state["delays"].get(name, Delays(check=0, firewall=0, cloud=0, cloud_repeat=0))
     check_s = delays["check"]
     limits = compute_bounds(advert_s, successor["version"], successor["effective_priority"], check_s, REACTION_MS)
     skew = f"a backup with priority {successor['effective_priority']} waits {limits['clean_stop'] - REACTION_MS:.0f} ms"
@@ -52,7 +49,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         bounds[Effect.SILENCE] = Bound(firewall_ms + limits["clean_stop"], cause)
     if delays["cloud"]:
         for effect in bounds.keys() - {Effect.RETURN}:
-            call_ms = 1000 * delays["cloud"] + (_CLOUD_REPEAT_MS if effect is Effect.REJOIN else 0)
+            call_ms = 1000 * (delays["cloud"] + (delays["cloud_repeat"] if effect is Effect.REJOIN else 0))
             cause = f"{bounds[effect].cause}; {format_timer('the time for the call to the provider', call_ms)}"
             bounds[effect] = Bound(bounds[effect].outage_ms + call_ms, cause)
     return Profile(

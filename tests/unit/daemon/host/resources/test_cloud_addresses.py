@@ -48,12 +48,14 @@ def provider(virtual: Any, request: pytest.FixtureRequest) -> Provider:
     return Provider(virtual, request.param)
 
 
-@pytest.mark.parametrize(("after_s", "within_s"), [(5, 5), (25, 15), (3600, 62)])
-def test_a_late_call_of_another_node_is_undone(provider: Provider, after_s: int, within_s: int) -> None:
+@pytest.mark.parametrize(("after_s", "with_status_s", "without_s"), [(5, 5, 5), (25, 15, 45), (3600, 92, 362)])
+def test_a_late_call_of_another_node_is_undone(
+    provider: Provider, after_s: int, with_status_s: int, without_s: int
+) -> None:
     assert not provider.calls, "the takeover itself starts no process"
     provider.wait(after_s)
     provider.is_routed = False
-    provider.wait(within_s)
+    provider.wait(with_status_s if "status" in provider.calls else without_s)
     assert provider.is_routed
 
 
@@ -61,9 +63,9 @@ def test_a_call_that_fails_is_reported_and_repeated(provider: Provider) -> None:
     provider.is_up = False
     provider.wait(300)
     assert "assign (user root) fails: exit code 255" in str(provider.node.list_problems())
-    assert len(provider.calls) < 40
+    assert len(provider.calls) == 5
     provider.is_up = True
-    provider.wait(14)
+    provider.wait(270)
     assert provider.is_routed
     assert not provider.node.list_problems()
 

@@ -11,15 +11,14 @@ import subprocess
 import sys
 import time
 
-from .....programs.user_commands import ask_status_command, run_user_command
+from .....programs.cloud_calls import DEFAULT_INTERVAL_S, CallSchedule
+from .....programs.user_commands import ROUTED_ELSEWHERE, ask_status_command, run_user_command
 from .....trust.commands import describe_unsafe_command
 from .ip import run_ip
 from .records import RESULTS_DIR, load_record, report_result, save_record
 from .words import decode_word
 
 POLL_SECONDS = 0.5
-# A late call of the former master, or a split that this node has not noticed, can take the address at any time.
-REPEAT_SECONDS = 10
 # After so long without a run of "cloud", keepalived hangs or has other commands.
 STALE_SECONDS = 4
 
@@ -53,6 +52,7 @@ def keep_assigned(arguments: dict[str, str], _words: list[str]) -> int:
     name = arguments["id"]
     options, assign, status = _load_job(name)
     timeout_s = float(options["timeout"])
+    interval_s = float(options.get("repeat", DEFAULT_INTERVAL_S))
 
     def is_wanted() -> bool:
         is_fresh = time.monotonic() - load_record(f"{name}.job").get("time", 0) < STALE_SECONDS
@@ -60,23 +60,22 @@ def keep_assigned(arguments: dict[str, str], _words: list[str]) -> int:
 
     with open(f"{RESULTS_DIR}/{name}.lock", "wb") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        is_assigned = False
-        retry_seconds = 1
-        due = 0.0
+        schedule = CallSchedule(interval_s, time.monotonic(), has_status=bool(status))
         while is_wanted():
+            kind, due = schedule.get_next_call()
             if time.monotonic() < due:
                 time.sleep(POLL_SECONDS)
-            elif is_assigned and status:
-                error = ask_status_command(status, timeout_s, is_wanted)
-                report_result(name, "cloud address", {"error": error})
-                is_assigned = not error
-                due = 0 if error else time.monotonic() + REPEAT_SECONDS
-            else:
+            elif kind == "assign":
                 error = run_user_command(assign, "root", timeout_s, is_wanted=is_wanted)
                 report_result(name, "cloud address", {"error": error and f"assign_command fails: {error}"})
-                is_assigned = not error
-                due = time.monotonic() + (retry_seconds if error else REPEAT_SECONDS)
-                retry_seconds = min(2 * retry_seconds, REPEAT_SECONDS) if error else 1
+                schedule.note_assignment(time.monotonic(), has_succeeded=not error)
+            else:
+                error = ask_status_command(status, timeout_s, is_wanted)
+                report_result(name, "cloud address", {"error": error})
+                if error in ("", ROUTED_ELSEWHERE):
+                    schedule.note_route(time.monotonic(), is_here=not error)
+                else:
+                    schedule.note_unknown_route(time.monotonic())
     return 0
 
 

@@ -124,6 +124,7 @@ def _build_cloud_address(group: str, address: CloudAddress) -> Resource:
         "assign_command": shlex.join(shlex.split(address["assign_command"])),
         "status_command": shlex.join(shlex.split(address.get("status_command", ""))) or None,
         "seconds": f"{address['timeout']:g}",
+        "interval_seconds": str(address["interval"]),
     }
     operations = _list_operations("10s", 0)
     return Resource(name=CLOUD_ID_PREFIX + group, agent=CLOUD_AGENT, parameters=parameters, operations=operations)
