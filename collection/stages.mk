@@ -27,7 +27,7 @@ ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix newest-,$(SIDE_SCENARIOS) node) oldest-tutorials \
 	$(foreach kind,alone verbs estates machines matrix,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux sbd \
 	$(addprefix workload-,haproxy postgresql mariadb large_redis java_apps lvs web_stack) \
-	$(addprefix workload-,busy_tomcat mod_jk_recipes elasticsearch_clients) \
+	$(addprefix workload-,busy_tomcat cut_tomcat mod_jk_recipes elasticsearch_clients) \
 	$(foreach kind,el9 ubuntu,$(addprefix $(kind)-,pacemaker redis_cluster tomcat)) workflow-steps \
 	$(addprefix upgrade-,guide $(SYSTEMS)) rehearsal-web_stack \
 	$(addprefix cloud-,heartbeat keepalived pacemaker) $(addprefix slow-,unit simulation soak fuzz)

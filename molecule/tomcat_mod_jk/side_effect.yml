@@ -5,7 +5,7 @@
 # Runs the drills, and runs the playbook again. The inventory links to the drill set of the demo, which defines the probes and the power
 # commands.
 
-# This comes first: after the cuts of the drills, a restart needs consent.
+# This comes first: after the cuts of the drills, a restart may need consent.
 - name: Roll a failed deployment back
   ansible.builtin.import_playbook: rollback.yml
 

@@ -16,6 +16,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.planning.assessment import collect_planned_facts
 from module_utils.pipeline.planning.policy import judge_plan
 from module_utils.pipeline.refusal import RefusalError, Verdict
+from module_utils.systems.tomcat.config.catalina.encryption import format_key_file
 from module_utils.systems.tomcat.config.mod_jk.parser import ParsedBalancer, parse_rendered
 from module_utils.systems.tomcat.system import TOMCAT
 from pipeline_run import AnyCluster, PipelineRun
@@ -23,6 +24,9 @@ from pipeline_run import AnyCluster, PipelineRun
 Hosts = Mapping[str, Mapping[str, Any]]
 TWO: Hosts = {"app1": {"address": "192.0.2.1"}, "app2": {"address": "192.0.2.2"}}
 SECRET_FILE = "/etc/steadfast-tomcat/ajp-secret"
+KEY_PATH = "/etc/steadfast-tomcat/replication-key.json"
+#: for ``node_files``: hosts that have the same key for their sessions
+SAME_KEY = {host: {KEY_PATH: format_key_file("5" * 64).encode()} for host in ("app1", "app2", "app3")}
 NEW_NODE = {
     "running": False,
     "problems": [],
@@ -42,6 +46,7 @@ NEW_NODE = {
     "returned_peers": [],
     "dropped_peers": {},
     "missing_peers": {},
+    "writable_dirs": {},
     "processes": {},
     "balancer": None,
     "is_discovered": False,
@@ -63,6 +68,7 @@ UNCHANGED = {
     "ending_sites": [],
     "tomcat_changes": [],
     "apache_changes": [],
+    "message_formats": {},
 }
 #: Nearly all of these small clusters have them.
 DECLARED_LIMITS = ("one-tomcat", "one-balancer")

@@ -13,13 +13,14 @@ from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.change.changes import compare_texts
 from module_utils.systems.tomcat.config.attributes import list_refused_attributes
+from module_utils.systems.tomcat.config.catalina.encryption import format_key_file
 from module_utils.systems.tomcat.config.catalina.parser import parse_server
 from module_utils.systems.tomcat.config.mod_jk.parser import find_worker, parse_rendered
 from module_utils.systems.tomcat.config.mod_jk.workers_parser import Worker
 from module_utils.systems.tomcat.read.instances import describe_server
 from module_utils.systems.tomcat.system import TOMCAT
 from pipeline_run import consent, decide
-from tomcat_cluster import UNCHANGED, make_run
+from tomcat_cluster import KEY_PATH, UNCHANGED, make_run
 
 Inventory = dict[str, Any]
 parse_server_once = functools.cache(parse_server)
@@ -40,6 +41,8 @@ class ClusterModel:
     def __init__(self, variables: Inventory, sick: Optional[dict[str, str]] = None) -> None:
         self.cluster = make_run(**variables).render()
         self.running = list_instances(self.cluster)
+        #: host -> the key in its file, or ''
+        self.keys = {name.partition("/")[0]: self.get_key(name) for name in self.running}
         self.sick = sick or {}
         self.expected = {host: config["expected"] for host, config in self.cluster.configs.items()}
         self.recorded = self.expected["lb"]["tomcats"]
@@ -52,6 +55,9 @@ class ClusterModel:
         self.files = self.cluster.configs["lb"]["balancer"]["steps"][step]
         self.balancer = parse_rendered(self.files)
         self.drained = []
+
+    def get_key(self, name: str) -> str:
+        return str(self.cluster.configs[name.partition("/")[0]]["tomcat"]["replication_key"])
 
     def server(self, name: str) -> Any:
         return parse_server_once(self.running[name]["server_xml"]["text"])
@@ -108,6 +114,10 @@ class ClusterModel:
     def plan(self, variables: Inventory, request: Optional[Request] = None, accept: Sequence[str] = ()) -> Plan:
         """Return the plan, as the rules and the gates pass it. Raises ValidationError."""
         live = {"lb": {self.files["workers"]["path"]: self.files["workers"]["content"].encode()}}
+        live.update({host: {KEY_PATH: format_key_file(key).encode()} for host, key in self.keys.items() if key})
+        for name, instance in self.running.items():
+            file = instance["server_xml"]
+            live.setdefault(name.partition("/")[0], {})[file["path"]] = file["content"].encode()
         run = make_run(**variables, states=self.read_states(list(variables["hosts"])), node_files=live)
         cluster = dataclasses.replace(
             run, request=dataclasses.replace(request or Request(), acceptance=consent(*accept))
@@ -181,6 +191,8 @@ class ClusterModel:
                 self.running.pop(name, None)
                 self.sick.pop(name, None)
             self.running.update({f"{host}/{name}": list_instances(self.cluster)[f"{host}/{name}"] for name in started})
+            if started:
+                self.keys = {**self.keys, host: self.get_key(host)}
 
     def check(self) -> None:
         assert self.find_serving_state()

@@ -26,7 +26,7 @@ from module_utils.systems.tomcat.config.mod_jk.schema import REVISION_PROPERTY
 from module_utils.systems.tomcat.read import ajp, balancer, copies, daemons, drains, sessions, status
 from module_utils.systems.tomcat.read.state import Query, read_state
 from pipeline_run import ROOT, AnyCluster
-from tomcat_cluster import UNCHANGED, make_run
+from tomcat_cluster import SAME_KEY, UNCHANGED, make_run
 
 #: No process has it.
 PID = 2**22 + 1
@@ -77,6 +77,8 @@ class Nodes:
         self.has_firewall = True
         self.cookie = "JSESSIONID"
         self.log = ""
+        #: host -> the further words of ``ReadWritePaths`` in its unit
+        self.writable_dirs: dict[str, list[str]] = {}
         #: host -> what its Tomcat finds when it compares its sessions
         self.comparisons: dict[str, str] = {}
 
@@ -100,6 +102,7 @@ class Nodes:
         run = make_run(
             {host: places[host] for host in tomcats},
             balancer_hosts={host: places[host] for host in balancers},
+            node_files=SAME_KEY,
             **shared,
         )
         self.variables = run.hosts
@@ -157,6 +160,7 @@ class Nodes:
             "UnitFileState": "enabled",
             "EnvironmentFiles": f"{self.root}/{host}/main/conf/environment",
         }
+        properties["ReadWritePaths"] = " ".join([f"{self.root}/{host}/main", *self.writable_dirs.get(host, ())])
         if host in self.masked:
             properties.update(UnitFileState="masked", EnvironmentFiles="")
         return 0, "".join(f"{name}={value}\n" for name, value in properties.items()), ""

@@ -25,5 +25,7 @@ __mod_jk_layout:
   log_dir: /var/log/apache2
   binary: /usr/sbin/apache2
   service_name: apache2.service
+# apache2ctl creates it, in a directory in which each user may write.
+__mod_jk_lock_dir: /run/lock/apache2
 # Debian's policy does not let Apache map the shm_file.
 __mod_jk_selinux_rules: ["httpd_t:httpd_runtime_t:file:map"]

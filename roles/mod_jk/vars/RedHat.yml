@@ -34,4 +34,5 @@ __mod_jk_layout:
   log_dir: /var/log/httpd
   binary: /usr/sbin/httpd
   service_name: httpd.service
+__mod_jk_lock_dir: ""
 __mod_jk_selinux_rules: []

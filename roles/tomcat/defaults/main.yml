@@ -31,6 +31,7 @@ tomcat_membership: static
 tomcat_membership_options: {}
 tomcat_receiver_options: {}
 tomcat_sender_options: {}
+tomcat_encryption_enabled: null
 tomcat_interceptors: []
 tomcat_replication_filter: ""
 tomcat_farm: {}

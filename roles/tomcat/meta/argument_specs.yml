@@ -208,6 +208,12 @@ argument_specs:
         type: dict
         default: {}
         description: Attributes of the sending transport.
+      tomcat_encryption_enabled:
+        type: bool
+        description:
+          - Whether the Tomcats encrypt the sessions that they send to each other. The role generates the key, and keeps it on the Tomcat hosts.
+          - Not set, a new cluster encrypts, and a running one stays as it is. To switch a running cluster ends its sessions, and needs your consent.
+          - An C(EncryptInterceptor) in O(tomcat_interceptors) takes the place of this.
       tomcat_interceptors:
         type: list
         elements: dict
@@ -307,7 +313,7 @@ argument_specs:
       tomcat_config_dir:
         type: path
         default: /etc/steadfast-tomcat
-        description: Directory of the secret.
+        description: Directory of the AJP secret, and of the key for sessions.
       tomcat_install_dir:
         type: path
         default: /opt/steadfast-tomcat

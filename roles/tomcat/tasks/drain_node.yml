@@ -6,11 +6,11 @@
   ansible.builtin.include_tasks: turn.yml
   when: cluster_turn_kind not in ['drained', 'expected']
 
-# On all nodes, so that a run knows of the drain also while that host is down.
+# On all nodes, so that a run knows of the drain also while that host is down. Tomcat reads it, too; see restart.jspf.
 - name: Save which hosts are drained
   steadfast.ha.node_files:
     files:
-      - {path: "{{ tomcat_record_file }}.drained", content: "{{ __cluster_values.by_host[inventory_hostname].drained | join(' ') }}\n", mode: "0600"}
+      - {path: "{{ tomcat_record_file }}.drained", content: "{{ __cluster_values.by_host[inventory_hostname].drained | join(' ') }}\n", mode: "0644"}
   diff: false
   when: cluster_turn_kind == 'drained'
 

@@ -32,6 +32,12 @@
     files: "{{ __tomcat_installation.directories }}"
   when: "'directories' in __tomcat_missing"
 
+- name: Let systemd create the lock directory of Apache at boot
+  steadfast.ha.node_files:
+    files:
+      - {path: "{{ __tomcat_config.balancer.tmpfiles_file }}", content: "{{ __cluster_files.validation.tmpfiles }}", mode: "0644"}
+  when: "'tmpfiles' in __tomcat_missing"
+
 - name: Enable the Tomcat and Apache services at boot
   ansible.builtin.systemd_service:
     name: "{{ item }}"

@@ -26,6 +26,7 @@
     msg: >-
       WARNING: {{ cluster_turn.host }} gets no users any more, but its Tomcat could not be stopped: {{ __tomcat_removal.msg | default('') }}
       If it has left for good, replace the AJP secret with steadfast.ha.tomcat_rotate.
+      It also keeps the key of encrypted sessions. To replace that, add -e ha_secrets=ajp,replication, which ends all sessions.
       Run there: systemctl disable --now {{ cluster_turn.names | map('regex_replace', '^', tomcat_service_name ~ '@') | join(' ') }}
   when: __tomcat_removal.failure is not defined
 

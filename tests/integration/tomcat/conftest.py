@@ -14,6 +14,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import threading
 import zipfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -21,15 +22,18 @@ from typing import Any
 
 import pytest
 from module_utils.catalogue.output import format_findings
+from module_utils.catalogue.rule import Results, apply_rules
 from module_utils.host.inspection import Node as Host
 from module_utils.host.process import poll
 from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.pipeline.planning.policy import list_warnings
 from module_utils.pipeline.refusal import Verdict
 from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.change import validate
 from module_utils.systems.tomcat.change.catalina import service
 from module_utils.systems.tomcat.change.mod_jk.service import Apache
+from module_utils.systems.tomcat.config.catalina.encryption import KEY_FILE
 from module_utils.systems.tomcat.config.catalina.parser import parse_environment
 from module_utils.systems.tomcat.read import drains, status
 from module_utils.systems.tomcat.read.state import Query, read_state
@@ -71,6 +75,8 @@ class Node:
         self.base = place / "instances/main"
         self.process: subprocess.Popen[bytes] | None = None
         self.expected: Any = None
+        self.is_wanted = False
+        self.own_restarts = 0
         place.mkdir()
         (place / "log").touch()
 
@@ -112,12 +118,22 @@ class Node:
             command = [f"{environment['CATALINA_HOME']}/bin/catalina.sh", "run"]
         with (self.place / "log").open("wb") as log:
             self.process = subprocess.Popen(command, env=environment, stdout=log, stderr=log, start_new_session=True)
+        self.is_wanted = True
+        if self.unit != "apache2.service":
+            threading.Thread(target=self._start_again, args=[self.process], daemon=True).start()
+
+    def _start_again(self, process: subprocess.Popen[bytes]) -> None:
+        """Do what ``Restart=always`` does for a Tomcat that ends by itself. A test starts one that it has killed."""
+        if process.wait() == 0 and self.is_wanted:
+            self.own_restarts += 1
+            self.start()
 
     def send(self, number: signal.Signals) -> None:
         if self.process:
             self.process.send_signal(number)
 
     def stop(self, number: signal.Signals = signal.SIGTERM) -> None:
+        self.is_wanted = False
         if self.process:
             self.send(number)
             self.process.wait(TIMEOUT_S)
@@ -141,9 +157,8 @@ class Site:
 
     def _install(self) -> None:
         (self.place / "home").mkdir()
-        subprocess.run(
-            ["tar", "-xf", ensure_archive()["path"], "--strip-components=1", "-C", self.place / "home"], check=True
-        )
+        archive = ensure_archive()["path"]
+        subprocess.run(["tar", "-xf", archive, "--strip-components=1", "-C", self.place / "home"], check=True)
         with zipfile.ZipFile(self.place / "shop.war", "w") as war:
             war.writestr("WEB-INF/web.xml", "<web-app><distributable/></web-app>")
             war.write(Path(__file__).with_name("index.jsp"), "index.jsp")
@@ -161,6 +176,9 @@ class Site:
 
     def verify(self, absent: Sequence[str] = ()) -> Verdict:
         return judge_states(TOMCAT, self.read_states(absent))
+
+    def apply_rules(self) -> Results:
+        return apply_rules(TOMCAT.rules, collect_facts(TOMCAT, self.read_states()))
 
     def list_errors(self, absent: Sequence[str] = ()) -> list[str]:
         return format_findings(self.verify(absent).errors)
@@ -202,12 +220,15 @@ class Site:
             "http_address": ADDRESS,
             "java_options": "-Xmx64m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Duser.language=en "
             "-Dtomcat.util.scan.StandardJarScanFilter.jarsToSkip=*",
+            "record_file": f"{self.place}/expected.json",
             "mod_jk_status": {"address": ADDRESS, "port": 18019},
             "mod_jk_layout": self.layout,
             "mod_jk_balancer_options": {"recover_time": 1},
             "mod_jk_maintain_seconds": 1,
         }
-        cluster = make_run(hosts, states=self.read_states(), **{**shared, **self.planned}).render()
+        keys = {host: node.place / "files" / KEY_FILE for host, node in self.tomcats.items()}
+        files = {host: {str(path): path.read_bytes()} for host, path in keys.items() if path.exists()}
+        cluster = make_run(hosts, self.read_states(), files, **{**shared, **self.planned}).render()
         for config in filter(None, (config["tomcat"] for config in cluster.configs.values())):
             for path in (path for entry in config["installation"]["directories"] for path in entry["path"]):
                 os.makedirs(path, exist_ok=True)

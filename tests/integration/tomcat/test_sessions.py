@@ -16,10 +16,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from module_utils.catalogue.acceptance import Acceptance
+from module_utils.host.inspection import Node
 from module_utils.host.process import poll
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.planning.policy import judge_health
 from module_utils.systems.tomcat.read import ajp, sessions
 from module_utils.systems.tomcat.read.membership import read_membership
+from module_utils.systems.tomcat.read.state import Query, read_state
 
 pytestmark = pytest.mark.needs_root
 
@@ -154,23 +158,6 @@ def test_a_restarted_tomcat_that_misses_the_first_test_is_added_again_and_has_al
     assert set(response.body.decode().split()) == user.acknowledged != set()
 
 
-@pytest.mark.slow
-def test_a_tomcat_that_was_out_of_the_cluster_is_named_and_restarts_first(site: Any) -> None:
-    app1, app2, app3 = site.tomcats.values()
-    app3.send(signal.SIGSTOP)
-    try:
-        wait_until(lambda: len(list_members(app1)) == len(list_members(app2)) == 1, "both drop app3")
-        users = [User(site.url) for _number in range(8)]
-        for user in users:
-            user.click("write=0")
-    finally:
-        app3.send(signal.SIGCONT)
-    assert "app3/main was out of the cluster" in str(site.wait_until_healthy())
-    with repeat(*(user.click for user in users)):
-        site.apply(site.plan(environment={"CHANGED": "yes"}))
-    assert "was out of the cluster" not in str(site.wait_until_healthy())
-
-
 def write_without(site: Any, host: str, paused_hosts: list[str]) -> User:
     """Write into a new session at one Tomcat, while it has dropped these peers."""
     user = User(site.url)
@@ -185,14 +172,135 @@ def write_without(site: Any, host: str, paused_hosts: list[str]) -> User:
     finally:
         for node in paused:
             node.send(signal.SIGCONT)
-    site.wait_until_healthy()
     return user
 
 
+def count_restarts(site: Any) -> list[int]:
+    counts = [node.own_restarts for node in site.tomcats.values()]
+    for node in site.tomcats.values():
+        node.own_restarts = 0
+    return counts
+
+
+def read_writes(site: Any, user: User, number: int) -> set[str]:
+    """Return what one Tomcat has in the session of a user. It takes that session over."""
+    cookie = f"JSESSIONID={user.session_id}"
+    response = ajp.get(site.address, 18209 + number, "/shop/", "stored", cookie=cookie, timeout=60, has_body=True)
+    user.session_id = sessions.get_session_id(response, "JSESSIONID", user.session_id)
+    return set(response.body.decode().split())
+
+
+def wait_for_obstacle(site: Any, host: str, reason: str) -> None:
+    """Wait until a Tomcat says why it does not restart itself, and see that verify fails for it."""
+    wait_until(lambda: f"does not restart itself, because {reason}" in site.tomcats[host].read_log(), reason)
+    errors = judge_health(site.apply_rules(), Acceptance([]), allows_intended=False).errors
+    assert f"sessions-out-of-date:{host}/main" in [finding.name for finding in errors]
+
+
+def test_a_tomcat_that_has_missed_writes_restarts_itself_and_has_them(site: Any) -> None:
+    user = write_without(site, "app1", ["app3"])
+    wait_until(lambda: site.tomcats["app3"].own_restarts, "app3 restarts")
+    assert "was out of the cluster" not in str(site.wait_until_healthy())
+    assert count_restarts(site) == [0, 0, 1]
+    assert read_writes(site, user, 2) == {"0"}
+
+
 @pytest.mark.slow
-def test_after_writes_on_both_sides_of_a_cut_a_restart_needs_consent(site: Any) -> None:
-    minority_user = write_without(site, "app3", ["app1", "app2"])
-    majority_user = write_without(site, "app1", ["app3"])
+def test_a_pause_without_writes_needs_no_restart(site: Any) -> None:
+    app1, app2, app3 = site.tomcats.values()
+    app3.send(signal.SIGSTOP)
+    try:
+        wait_until(lambda: len(list_members(app1)) == len(list_members(app2)) == 1, "both drop app3")
+        # The pages that verify asks for begin sessions, too.
+        read_state(Node(app1.run), Query({**app1.expected, "instances": {"main": {"/shop": ["/shop/cart.jsp"]}}}))
+    finally:
+        app3.send(signal.SIGCONT)
+    wait_until(lambda: len(list_members(app1)) == len(list_members(app2)) == 2, "app3 is back")
+    assert site.read_states()["app1"]["dropped_peers"] == {"main": []}
+    site.wait_until_healthy()
+    assert count_restarts(site) == [0, 0, 0]
+
+
+@pytest.mark.slow
+def test_two_that_have_missed_writes_restart_one_at_a_time_and_both_get_them(site: Any) -> None:
+    """app1 and app2 have run longer than app3, so Tomcat alone would ask one of them for the sessions."""
+    site.tomcats["app3"].stop()
+    site.tomcats["app3"].start()
+    site.wait_until_healthy()
+    user = write_without(site, "app3", ["app1", "app2"])
+    endpoints = {host: (site.address, 18209 + number) for number, host in enumerate(site.tomcats)}
+
+    def have_both_restarted() -> bool:
+        down = ajp.find_unreachable_ports(endpoints, 1)
+        assert len(down) < 2
+        return not down and all(site.tomcats[host].own_restarts for host in ("app1", "app2"))
+
+    assert poll(have_both_restarted, bool, 120, 0.1)
+    site.wait_until_healthy()
+    assert count_restarts(site) == [1, 1, 0]
+    assert read_writes(site, user, 0) == read_writes(site, user, 1) == {"0"}
+
+
+@pytest.mark.slow
+def test_a_tomcat_restarts_itself_at_a_limited_rate_and_a_run_begins_with_it(site: Any) -> None:
+    restarts = site.tomcats["app3"].base / "work/restarts"
+    restarts.write_text("format 1\n" + f"{time.time() * 1000:.0f}\n" * 5)
+    user = write_without(site, "app1", ["app3"])
+    wait_for_obstacle(site, "app3", "it has done so 5 times")
+    with repeat(user.click):
+        site.apply(site.plan(environment={"CHANGED": "yes"}))
+    assert "was out of the cluster" not in str(site.wait_until_healthy())
+    assert count_restarts(site) == [0, 0, 0]
+    assert not restarts.exists()
+
+
+@pytest.mark.slow
+def test_a_tomcat_waits_with_its_restart_while_all_peers_are_drained(site: Any) -> None:
+    drained = site.place / "expected.json.drained"
+    drained.write_text("app1 app2\n")
+    try:
+        write_without(site, "app1", ["app3"])
+        wait_for_obstacle(site, "app3", "no peer could take its users")
+        assert count_restarts(site) == [0, 0, 0]
+    finally:
+        drained.unlink()
+    wait_until(lambda: site.tomcats["app3"].own_restarts, "app3 restarts")
+    site.wait_until_healthy()
+    assert count_restarts(site) == [0, 0, 1]
+
+
+@pytest.mark.slow
+def test_a_run_and_a_tomcat_that_restarts_itself_wait_for_each_other(site: Any) -> None:
+    turn = next(turn for turn in site.plan(environment={"GATE": "yes"}).turns if turn.kind == "copies")
+    assert turn.name == "app1/main"
+    assert site.run_task("wait_members", "app2", turn.hosts["app2"]) == ""
+    write_without(site, "app1", ["app3"])
+    wait_for_obstacle(site, "app3", "a Tomcat is being drained or restarted")
+    assert "it lacks session writes of app1/main" in site.run_task("wait_members", "app3", turn.hosts["app3"], 0)
+    site.tomcats["app1"].stop()
+    site.tomcats["app1"].start()
+    wait_until(lambda: site.tomcats["app3"].own_restarts, "app3 restarts")
+    assert "Server startup in" in site.tomcats["app1"].read_log()
+    site.wait_until_healthy()
+    assert count_restarts(site) == [0, 0, 1]
+
+
+@pytest.mark.slow
+def test_after_writes_on_both_sides_of_a_cut_none_restarts_itself_and_a_restart_needs_consent(site: Any) -> None:
+    # A pause leaves the side that has written ahead. This keeps the others from catching up before they write, too.
+    drained = site.place / "expected.json.drained"
+    drained.write_text("app1 app2 app3\n")
+    try:
+        minority_user = write_without(site, "app3", ["app1", "app2"])
+        wait_until(lambda: all(len(list_members(node)) == 2 for node in site.tomcats.values()), "all are members")
+        majority_user = write_without(site, "app1", ["app3"])
+        wait_until(lambda: all(len(list_members(node)) == 2 for node in site.tomcats.values()), "all are members")
+    finally:
+        drained.unlink()
+    for host in site.tomcats:
+        reason = "because it has session writes that a peer lacks"
+        wait_until(lambda host=host, reason=reason: reason in site.tomcats[host].read_log(), f"{host} stays")
+    wait_for_obstacle(site, "app3", "it has session writes that a peer lacks")
     with pytest.raises(ValidationError, match=r"-e ha_accept=session-writes-lost:app3/main$"):
         site.plan(environment={"CUT": "yes"})
     assert "Its restart loses" in str(site.wait_until_healthy())
@@ -205,6 +313,7 @@ def test_after_writes_on_both_sides_of_a_cut_a_restart_needs_consent(site: Any) 
     with pytest.raises(AssertionError, match="lost on the way"):
         minority_user.click()
     assert site.plan(environment={}).turns
+    assert count_restarts(site) == [0, 0, 0]
 
 
 @pytest.mark.parametrize("path", ["", "membership.jsp", "WEB-INF/membership.jsp", "../../work/members", "copies"])

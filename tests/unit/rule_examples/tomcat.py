@@ -31,6 +31,26 @@ def declared(**variables: Any) -> Example:
     return lambda directory: Scene(Nodes(directory, **variables).build_cluster())
 
 
+def run_two_versions(nodes: Nodes) -> None:
+    nodes.write_members("app1", "pid {}\nformat 1\nencryption with-times\nmember 192.0.2.12 4000\n")
+    nodes.write_members("app2", "pid {}\nformat 1\nencryption without-times\nmember 192.0.2.11 4000\n")
+
+
+def take_directory(nodes: Nodes) -> None:
+    """The directory is there when app1 is read, and not when app2 is."""
+    directory = nodes.root / "shared files"
+    directory.mkdir()
+    nodes.writable_dirs = {host: [f"-{directory}"] for host in ("app1", "app2")}
+    read_state = nodes.read_state
+
+    def read_and_remove(host: str) -> dict[str, Any]:
+        if host == "app2":
+            directory.rmdir()
+        return read_state(host)
+
+    nodes.read_state = read_and_remove
+
+
 def edited(old: str, new: str) -> Example:
     """A template has another text."""
     return declared(edits={old: new})
@@ -155,6 +175,8 @@ EXAMPLES: dict[str, Example] = {
     "sessions-out-of-date": spoilt(
         lambda nodes: nodes.write_members("app1", "pid {}\nmember 192.0.2.12 4000\ndropped 192.0.2.12 4000\n")
     ),
+    "encryption-versions-differ": spoilt(run_two_versions),
+    "directory-not-writable": spoilt(take_directory),
     "sessions-not-copied": running(comparisons={"app1": "lacks shop 19 192.0.2.12 4000"}),
     "session-attributes-not-copied": running(comparisons={"app1": "broken shop 3 java.lang.Object"}),
     "replication-errors": running(

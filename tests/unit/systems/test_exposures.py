@@ -20,6 +20,7 @@ BUS = {"bus-open tcp/17000", "bus-open tcp/17001"}
 RECEIVER = "replication-open tcp/4000"
 NO_PASSWORD = {"redis_cluster_password_enabled": False}
 JMX = "-Dcom.sun.management.jmxremote.port=9010 -Dcom.sun.management.jmxremote.authenticate=false"
+CLEAR = {"tomcat_encryption_enabled": False}
 ENCRYPTION = {"class": "EncryptInterceptor", "options": {"encryptionKey": "ab" * 16}}
 
 
@@ -51,15 +52,16 @@ ENCRYPTION = {"class": "EncryptInterceptor", "options": {"encryptionKey": "ab" *
             {"elasticsearch_config": {"xpack.security.authc.anonymous.roles": "viewer"}},
             {"no-login tcp/9200"},
         ),
-        ("tomcat", {}, {RECEIVER}),
-        ("tomcat", {"tomcat_interceptors": [ENCRYPTION]}, set()),
-        ("tomcat", {"tomcat_membership": "multicast"}, {RECEIVER, "replication-open udp/45564"}),
-        ("tomcat", {"tomcat_java_options": JMX}, {RECEIVER, "control-port-open tcp/9010"}),
-        ("tomcat", {"mod_jk_status": {"address": "0.0.0.0", "allow": ["192.0.2.0/24"]}}, {RECEIVER}),
+        ("tomcat", {}, set()),
+        ("tomcat", CLEAR, {RECEIVER}),
+        ("tomcat", {**CLEAR, "tomcat_interceptors": [ENCRYPTION]}, set()),
+        ("tomcat", {**CLEAR, "tomcat_membership": "multicast"}, {RECEIVER, "replication-open udp/45564"}),
+        ("tomcat", {"tomcat_java_options": JMX}, {"control-port-open tcp/9010"}),
+        ("tomcat", {"mod_jk_status": {"address": "0.0.0.0", "allow": ["192.0.2.0/24"]}}, set()),
         (
             "tomcat",
             {"mod_jk_sites": [{"name": "shop", "mounts": ["JkMount /status jk-status"]}]},
-            {RECEIVER, "status-page-open tcp/80"},
+            {"status-page-open tcp/80"},
         ),
     ],
 )

@@ -21,7 +21,7 @@ from .config.mod_jk.types import (
 )
 
 #: What a run can find missing on a node.
-Missing = Literal["Tomcat", "Apache", "mod_jk", "user", "group", "directories", "applications", "units"]
+Missing = Literal["Tomcat", "Apache", "mod_jk", "user", "group", "directories", "applications", "units", "tmpfiles"]
 #: What Apache needs. "activate" only changes workers through the status worker.
 ApacheAction = Literal["none", "activate", "reload", "restart", "start"]
 
@@ -117,12 +117,14 @@ class State(CommonState):
     #: the drained Tomcat hosts, as this node has saved them
     drained: list[str]
     instances: dict[str, InstanceState]
-    #: each peer that an instance of this node has dropped and added again, once for each such instance
+    #: each member that lacks session writes of an instance of this node, once for each such instance
     returned_peers: list[str]
-    #: instance of this node -> the peers that it has dropped since their start, whether they are back or not
+    #: instance of this node -> the peers that lack its session writes, whether they are members or not
     dropped_peers: dict[str, list[str]]
     #: instance of this node -> each peer that it does not list as a member -> a sentence that says so
     missing_peers: dict[str, dict[str, str]]
+    #: each directory outside of the instances that their unit opens -> whether Tomcat's user may write there
+    writable_dirs: dict[str, bool]
     balancer: Optional[BalancerState]
     daemons: list[Daemon]
     #: those that concern no single daemon
@@ -150,6 +152,8 @@ class Values(TypedDict):
     """What one host needs to know of the others."""
 
     secret: str
+    #: the key for sessions, or '' for no encryption
+    replication_key: str
     packet_size: int
     #: the names of the request attributes that the balancers send
     request_attributes: list[str]
@@ -208,6 +212,10 @@ class Validation(CommonValidation):
     tomcat_changes: list[str]
     apache_changes: list[str]
     is_recorded: bool
+    #: each instance that encrypts its sessions -> see ``read_message_format``; for the Tomcat that is installed
+    message_formats: dict[str, str]
+    #: the content for ``BalancerConfig.tmpfiles_file``
+    tmpfiles: str
 
 
 TomcatCluster = Cluster[Params, State, Values, Config, Validation]

@@ -101,11 +101,12 @@ def test_verify_fails_if_a_comparison_fails(tmp_path: Path) -> None:
     assert verify() == ["sessions-not-copied:unknown"]
 
 
-def test_after_a_cut_verify_warns_and_a_drill_spares_the_only_copy(tmp_path: Path) -> None:
+def test_after_a_cut_verify_fails_and_a_drill_spares_the_only_copy(tmp_path: Path) -> None:
     nodes = Nodes(tmp_path)
     nodes.comparisons = APP1_LACKS
     nodes.write_members("app2", f"pid {{}}\nkey {KEY}\nmember 192.0.2.11 4000\ndropped 192.0.2.11 4000\n")
-    assert judge_states(TOMCAT, nodes.read_states()).errors == []
+    errors = judge_states(TOMCAT, nodes.read_states()).errors
+    assert [finding.name for finding in errors] == ["sessions-out-of-date:app1/main"]
     assert list(describe_drill(nodes).sole_copies) == ["app2"]
 
 

@@ -20,6 +20,7 @@ from module_utils.systems.tomcat.change.catalina.sandbox import summarize_log
 from module_utils.systems.tomcat.config.catalina import schema
 from module_utils.systems.tomcat.config.file_set import write_path
 from tomcat_cluster import (
+    SAME_KEY,
     SECRET_FILE,
     TWO,
     get_instance,
@@ -317,8 +318,8 @@ def test_a_value_that_tomcat_could_not_set_is_not_repeated() -> None:
 @pytest.mark.parametrize("more", [{}, {"java_options": "-Xmx1g"}, {"send_options": 8}], ids=str)
 @pytest.mark.needs_root
 def test_the_last_tomcat_is_not_restarted_only_to_forget_its_peers(tmp_path: Path, more: dict[str, Any]) -> None:
-    before = get_instance(render_cluster(base_dir=str(tmp_path)))
+    before = get_instance(render_cluster(base_dir=str(tmp_path), node_files=SAME_KEY))
     for file in (before["server_xml"], before["environment"]):
         write_path(file["path"], file["content"])
-    instance = get_instance(render_cluster({"app1": TWO["app1"]}, base_dir=str(tmp_path), **more))
+    instance = get_instance(render_cluster({"app1": TWO["app1"]}, base_dir=str(tmp_path), node_files=SAME_KEY, **more))
     assert files.has_only_lost_peers(instance) == (not more)

@@ -4,9 +4,11 @@
 
 from __future__ import annotations
 
+import os
 import re
 
 from ....host.systemd import REVISION
+from ..config.catalina.encryption import KEY_FILE
 from ..config.file_set import FileSet, read_path
 from ..config.mod_jk.schema import REVISION_PROPERTY
 
@@ -27,6 +29,8 @@ def list_changes(files: FileSet, secret_file: str = "") -> list[str]:
     for path in files.list_differing_paths():
         if path == secret_file:
             changes.append("ajp")
+        elif os.path.basename(path) == KEY_FILE:
+            changes.append("replication")
         elif path.endswith(".pem"):
             changes.append("certificate")
         else:

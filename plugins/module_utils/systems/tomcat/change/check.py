@@ -8,12 +8,14 @@ from collections.abc import Mapping, Sequence
 
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ....pipeline.rendered_files import format_location
+from ..config.catalina.encryption import is_encrypted
 from ..config.mod_jk.pages import list_used_workers
 from ..config.mod_jk.parser import ParsedBalancer, find_worker, parse_rendered
 from ..config.mod_jk.types import Backend, BalancerConfig
 from ..config.mod_jk.workers import LOOPBACK_NAMES, is_host_of
 from ..config.mod_jk.workers_parser import Worker
 from ..config.ports import is_wildcard
+from ..config.replication_key import get_switch
 from ..read.cluster import describe_rendered_balancer
 from ..rules.connections import is_mounted
 from ..types import TomcatCluster
@@ -48,6 +50,7 @@ def check_configs(cluster: TomcatCluster) -> list[str]:
         errors += catalina.check_server(parsed, bool(tomcat and tomcat["settings"]["cluster_enabled"]))
         if has_peers:
             warnings += catalina.check_start_order(parsed)
+    errors += _check_encryption(cluster, instances)
     host_errors: dict[str, list[str]] = {host: [] for host in cluster.params}
     host_warnings = {host: list(params["warnings"]) for host, params in cluster.params.items()}
     for host, config in cluster.configs.items():
@@ -59,6 +62,18 @@ def check_configs(cluster: TomcatCluster) -> list[str]:
             host_warnings[host] += dict.fromkeys(balancer_warnings)
     raise_errors([*errors, *group_by_message(host_errors)])
     return [*warnings, *group_by_message(host_warnings)]
+
+
+def _check_encryption(cluster: TomcatCluster, instances: Mapping[str, ParsedInstance]) -> list[str]:
+    """Return an error if a template of the user does not encrypt the sessions, although the inventory asks for that."""
+    if not get_switch(cluster):
+        return []
+    return [
+        f"{name}: tomcat_encryption_enabled is true, but its server.xml has no EncryptInterceptor. Add one to your "
+        "tomcat_config_template, as the role's template has it, with the key computed.replication_key"
+        for name, parsed in instances.items()
+        if parsed.server.replication and not is_encrypted(parsed.server.replication)
+    ]
 
 
 def _check_balancer(

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
@@ -26,6 +26,8 @@ from .effects import list_ending_pages, list_ending_paths
 from .mod_jk.check import check_balancer
 
 _ALL_AT_ONCE = "All Tomcats restart at once. The service is interrupted, and sessions end"
+#: added to the settings for replication that an instance has after such an upgrade
+NEW_MESSAGE_FORMAT = "another format of encrypted messages"
 REMOVAL_WITHOUT_SPARE = Gate(
     "removal-without-spare",
     "A Tomcat leaves, and none that stays can take its users",
@@ -69,6 +71,12 @@ VERSION_HAS_SESSIONS = Gate(
     "A version of an application is removed while it has sessions",
     "Its users are logged out, because the other version does not get their sessions",
 )
+TOMCAT_VERSIONS_DO_NOT_FIT = Gate(
+    "tomcat-versions-do-not-fit",
+    "A Tomcat has to start, and the installed versions encrypt in different ways",
+    "It would get no session of the others",
+    "always",
+)
 GATES = (
     REMOVAL_WITHOUT_SPARE,
     RESTART_WITHOUT_SPARE,
@@ -81,6 +89,7 @@ GATES = (
     SESSION_FILTER_ADDED,
     REPLICATION_CHANGES,
     VERSION_HAS_SESSIONS,
+    TOMCAT_VERSIONS_DO_NOT_FIT,
     *endings.GATES,
 )
 
@@ -227,11 +236,22 @@ def check_new_filters(rollout: Rollout, ids: Sequence[str]) -> Iterator[Finding]
 def check_new_replication(rollout: Rollout) -> Iterator[Finding]:
     """Yield a finding if instances that share their sessions now may not do so during the change, or after it."""
     changing = [name for name in _find_sharing_instances(rollout) if rollout.has_new_replication(name)]
-    if changing:
+    if any(NEW_MESSAGE_FORMAT in rollout.targets[name]["replication"] for name in changing):
+        text = f"the new Tomcat on {', '.join(changing)} cannot read the encrypted sessions of the running one"
+        yield REPLICATION_CHANGES.refuse("", text, "Restart the Tomcats in a maintenance window")
+    elif changing:
         text = f"the settings for replication change on {', '.join(changing)}, so the present sessions may end"
         is_turned_off = not any(rollout.targets[name]["replication"] for name in changing)
         setting = "tomcat_cluster_enabled" if is_turned_off else "the <Cluster> of server.xml"
         yield REPLICATION_CHANGES.refuse("", text, f"Keep {setting} as it was until a maintenance window")
+
+
+def check_message_formats(rollout: Rollout, installed: Mapping[str, str]) -> Iterator[Finding]:
+    """Yield a finding if an instance starts, and the installed Tomcats cannot read each other's messages."""
+    older = [name for name, message_format in installed.items() if message_format == "without-times"]
+    if rollout.batches and 0 < len(older) < len(installed):
+        text = f"the Tomcat of {', '.join(older)} is older than the others, and cannot read their encrypted sessions"
+        yield TOMCAT_VERSIONS_DO_NOT_FIT.refuse("", text, "Install the same version of Tomcat on all hosts")
 
 
 def check_replaced_versions(rollout: Rollout) -> Iterator[Finding]:

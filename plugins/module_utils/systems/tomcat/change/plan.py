@@ -8,6 +8,9 @@ from typing import TypedDict
 
 from ....host.availability import PackageRequest, build_request
 from ....pipeline.plan import Plan, Step, add_packages
+from ..config.catalina.encryption import is_encrypted
+from ..config.mod_jk.types import TMPFILES_FILE
+from ..config.replication_key import get_switch
 from ..config.states import list_stopped_by_hand
 from ..types import Config, Expected, Params, TomcatCluster, Validation
 from .rolling import RollingChange
@@ -74,15 +77,30 @@ def _list_install_steps(cluster: TomcatCluster, is_package: bool) -> list[Step]:
     for host, validation in cluster.validations.items():
         tomcat = cluster.configs[host]["tomcat"]
         missing = [name for name in validation["missing"] if (name in _PACKAGES) == is_package]
-        names = [f"{name} {tomcat['user']}" if tomcat and name in ("user", "group") else name for name in missing]
+        labels = {"tmpfiles": TMPFILES_FILE}
+        if tomcat:
+            labels.update({name: f"{name} {tomcat['user']}" for name in ("user", "group")})
+        names = [labels.get(name, name) for name in missing]
         if names:
             reason = add_packages("missing", validation["packages"] if is_package else [])
             steps.append(Step(host, f"install {', '.join(names)}", reason))
     return steps
 
 
+def _warn_of_clear_text(cluster: TomcatCluster, change: RollingChange) -> list[str]:
+    """Return a warning if sessions cross the network in clear text, and the inventory has not asked for that."""
+    targets = change.rollout.targets.values()
+    is_clear = any(target["replication"] and not is_encrypted(target["replication"]) for target in targets)
+    if not is_clear or len(cluster.shared_params["tomcats"]) < 2 or get_switch(cluster) is not None:
+        return []
+    return [
+        "the Tomcats send their sessions to each other in clear text. To encrypt them, set tomcat_encryption_enabled: "
+        "true, and run once with -e ha_accept=replication-changes. That ends all sessions. To keep it so, set false"
+    ]
+
+
 def _list_warnings(cluster: TomcatCluster, change: RollingChange) -> list[str]:
-    warnings = []
+    warnings = _warn_of_clear_text(cluster, change)
     if change.unchecked_members:
         warnings.append(
             f"not checked: whether {', '.join(change.unchecked_members)} list all peers. They report it after a restart"

@@ -19,7 +19,7 @@ from ..config.catalina.types import CopyCheck, Restart
 from ..config.mod_jk.parser import parse_rendered
 from ..config.mod_jk.types import WorkerUse
 from ..config.rollout import Batch, Rollout
-from ..config.states import collect_instances, list_peers_lacking_writes
+from ..config.states import collect_instances, list_new_message_formats, list_peers_lacking_writes
 from ..read.instances import describe_server
 from ..types import ScheduleEntry, TomcatCluster
 from . import gates
@@ -59,6 +59,14 @@ class RollingChange:
             name: describe_server(parsed.server, list(parsed.config["contexts"]))
             for name, parsed in self._parsed.items()
         }
+        self._message_formats = {
+            f"{host}/{name}": message_format
+            for host, validation in cluster.validations.items()
+            for name, message_format in validation["message_formats"].items()
+            if message_format
+        }
+        for name in list_new_message_formats(cluster.states, self._message_formats):
+            targets[name]["replication"] = [*targets[name]["replication"], gates.NEW_MESSAGE_FORMAT]
         expected = {host: cluster.configs[host]["expected"]["balancer"] for host in self._balancers}
         workers = {
             host: _apply_manual_activations(balancer["workers"], self._balancers[host]["switched"])
@@ -121,6 +129,7 @@ class RollingChange:
         self.findings += gates.check_removals(self.rollout, list(leaving))
         self.findings += gates.check_active_workers(self._cluster, self.rollout)
         self.findings += gates.check_firewall(self._cluster, self.rollout)
+        self.findings += gates.check_message_formats(self.rollout, self._message_formats)
         self.findings += gates.check_endings(self._cluster, self.rollout)
         self.findings += gates.check_replaced_versions(self.rollout)
         self._plan_stopped_instances()

@@ -13,7 +13,8 @@ from typing import Optional
 
 from ....host import systemd
 from ....host.accounts import acting_as, find_unused_account
-from ....host.files import FileEntry, hash_file, is_left_alone, read_text
+from ....host.directories import is_named
+from ....host.files import FileEntry, diff_texts, hash_file, is_left_alone, read_text
 from ....host.inspection import Node
 from ....host.paths import expand_pattern
 from ....host.process import Run
@@ -21,9 +22,10 @@ from ....pipeline.types import Unmet
 from ....trust.commands import describe_unsafe_command
 from ....trust.files import describe_unsafe_files, format_refusal
 from ..config import ports
-from ..config.catalina import parser, war
+from ..config.catalina import encryption, parser, war
+from ..config.catalina.edit import remove_comments
 from ..config.catalina.names import format_unit
-from ..config.catalina.types import InstanceConfig, TomcatConfig
+from ..config.catalina.types import ARCHIVES, InstanceConfig, TomcatConfig
 from ..config.file_set import read_path
 from ..config.mod_jk.types import BalancerConfig
 from ..read.state import read_record
@@ -35,6 +37,7 @@ from .catalina.sandbox import try_instance
 from .changes import list_changes
 from .daemon import find_service_account
 from .mod_jk.certificates import check_certificates
+from .mod_jk.lock_directory import format_tmpfiles
 from .mod_jk.service import Apache
 from .sockets import check_listeners
 
@@ -63,13 +66,18 @@ def validate(run: Run, config: Config) -> Validation:
         tomcat_changes=[],
         apache_changes=[],
         is_recorded=read_record(config["record_file"]) == config["expected"],
+        message_formats={},
+        tmpfiles="",
     )
     if config["tomcat"]:
         _check_installation(config["tomcat"], validation)
+        validation["errors"] += _check_application_dir(config["tomcat"])
         _check_writable_dirs(config["tomcat"], validation)
         _check_instances(run, config["tomcat"], validation)
     if config["balancer"] and not config["balancer"]["is_stopped_by_hand"]:
         _check_apache(run, config["balancer"], validation)
+    if config["balancer"] and config["balancer"]["lock_dir"]:
+        _check_tmpfiles(config["balancer"], validation)
     if validation["applications"]:
         validation["missing"].append("applications")
     if validation["units"]:
@@ -118,6 +126,32 @@ def _check_installation(config: TomcatConfig, validation: Validation) -> None:
             validation["needs"][name] = content.needs
 
 
+def _check_application_dir(config: TomcatConfig) -> list[str]:
+    """Return an error if the role would take the directory of the archives from the Tomcats of other nodes."""
+    directories = {os.path.dirname(archive["path"]) for archive in config["installation"]["archives"].values()}
+    try:
+        own_gid = grp.getgrnam(config["user"]).gr_gid
+        own_group = f"the group {config['user']} has the id {own_gid} here"
+    except KeyError:
+        own_gid = 0
+        own_group = f"this host has no group {config['user']} yet"
+    return [
+        f"tomcat_application_dir: {path} belongs to the group with the id {gid}, and {own_group}. If other hosts share "
+        f"that directory, give the group {config['user']} the id {gid} on this host. Otherwise run: chgrp root {path}"
+        for path in sorted(directories)
+        if os.path.isdir(path) and (gid := os.stat(path).st_gid) not in (0, own_gid)
+        if any(is_named(name, [ARCHIVES]) for name in os.listdir(path))
+    ]
+
+
+def _check_tmpfiles(config: BalancerConfig, validation: Validation) -> None:
+    validation["tmpfiles"] = format_tmpfiles(config["lock_dir"], read_text(f"{config['layout']['config_dir']}/envvars"))
+    present = read_text(config["tmpfiles_file"])
+    if present != validation["tmpfiles"]:
+        validation["missing"].append("tmpfiles")
+        validation["diffs"].append(diff_texts(config["tmpfiles_file"], present, validation["tmpfiles"]))
+
+
 def _check_writable_dirs(config: TomcatConfig, validation: Validation) -> None:
     """They are the user's. The role creates none, because a missing one may be a file system that is not mounted."""
     user = config["user"]
@@ -150,6 +184,8 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
         pid = units[name].pid if name in units else 0
         differing = file_set.list_differing_paths()
         reasons = files.list_restart_reasons(instance, instance["home"], differing, pid)
+        if encryption.INTERCEPTOR in remove_comments(instance["server_xml"]["text"]):
+            validation["message_formats"][name] = files.read_message_format(instance["home"])
         validation["errors"] += unpacked.check_mounts(config, name, validation["applications"])
         validation["warnings"] += unpacked.describe_mounts(instance["base"])
         if pid and not units[name].is_enabled:

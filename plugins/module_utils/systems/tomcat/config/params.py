@@ -45,7 +45,7 @@ def parse_params(host_input: HostInput) -> Params:
     ]
     raise_errors(errors)
 
-    tomcat, tomcat_warnings = parse_tomcat_params(variables) if is_tomcat else (None, [])
+    tomcat, tomcat_warnings = parse_tomcat_params(variables, host_input.read_node_file) if is_tomcat else (None, [])
     balancer, balancer_warnings = (
         parse_balancer_params(variables, host_input.read_node_file) if is_balancer else (None, [])
     )

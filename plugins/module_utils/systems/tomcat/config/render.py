@@ -67,18 +67,24 @@ def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, rend
     values = host.values
     unit_path = f"{params['unit_dir']}/{params['service_name']}@.service"
     unit = render(catalina.UNIT, catalina.UnitValues(home=tomcat["home"]), unit_path)
+    drained_file = f"{params['record_file']}.drained"
+    key = values["replication_key"]
     instances = {}
     for instance in values["instances"]:
         if instance["host"] == params["host"]:
             server_values = catalina.ServerValues(
                 instance=instance,
                 ajp_secret=values["secret"],
+                replication_key=key,
                 packet_size=values["packet_size"],
                 attribute_pattern=build_attribute_pattern(values["request_attributes"]),
                 members=catalina.list_members(instance, values["instances"]),
             )
-            instances[instance["name"]] = catalina.render_instance(tomcat, server_values, unit["text"], render)
+            instances[instance["name"]] = catalina.render_instance(
+                tomcat, server_values, unit["text"], drained_file, render
+            )
     bases = [instance["base"] for instance in instances.values()]
+    is_key_used = any(key in instance["server_xml"]["text"] for instance in instances.values())
     return TomcatConfig(
         user=tomcat["user"],
         service_name=params["service_name"],
@@ -86,6 +92,8 @@ def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, rend
         unit=unit,
         secret=values["secret"],
         secret_file=tomcat["secret_file"],
+        replication_key=key if is_key_used else "",
+        key_file=tomcat["key_file"],
         installation=catalina.describe_installation(tomcat, bases),
         writable_dirs=tomcat["writable_dirs"],
         instances=instances,
@@ -94,10 +102,13 @@ def _render_tomcat(host: Host[Params, State, Values], tomcat: TomcatParams, rend
 
 
 def list_secrets(host: Host[Params, State, Values]) -> list[str]:
-    """Return the present and the new AJP secrets, and those of workers outside of the inventory."""
+    """Return the present and the new AJP secrets and keys, and the secrets of workers outside of the inventory."""
     params = host.params
     balancer = host.params["balancer"]
     secrets = [host.values["secret"], *params["declared_secrets"].values(), *params["stored_secrets"].values()]
+    secrets.append(host.values["replication_key"])
+    if params["tomcat"]:
+        secrets.append(params["tomcat"]["stored_key"])
     if balancer:
         secrets += [entry["secret"] for entry in balancer["live_secrets"]]
         workers = [*balancer["added_workers"].values(), *balancer["worker_overrides"].values()]

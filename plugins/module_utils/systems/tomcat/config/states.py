@@ -75,7 +75,7 @@ def advise_undrain(host: str) -> str:
 def list_stale_instances(states: Mapping[str, State]) -> list[str]:
     """Return the instances that lack changes of sessions, because they were out of the cluster for a while.
 
-    One that was cut off has dropped all others too. So these are the ones that most peers have dropped.
+    After writes on both sides of a cut, each lacks some. So these are the ones that most peers name.
     """
     counts = Counter(peer for state in states.values() for peer in state["returned_peers"])
     return sorted(peer for peer, count in counts.items() if count == max(counts.values()))
@@ -89,6 +89,19 @@ def list_peers_lacking_writes(states: Mapping[str, State], name: str) -> list[st
         return [peer for peer in running if peer in states[host]["dropped_peers"].get(own_name, ())]
     # A host that has left the inventory is not asked. After a cut, it has dropped those that have dropped it.
     return [peer for peer in running if name in states[peer.rpartition("/")[0]]["returned_peers"]]
+
+
+def collect_message_formats(states: Mapping[str, State]) -> dict[str, str]:
+    """Return how each running instance encrypts its messages, if it reports that."""
+    memberships = {name: instance["membership"] for name, instance in collect_instances(states).items()}
+    return {name: entry["message_format"] for name, entry in memberships.items() if entry and "message_format" in entry}
+
+
+def list_new_message_formats(states: Mapping[str, State], installed: Mapping[str, str]) -> list[str]:
+    """Return the instances that encrypt in another way after a restart, because their Tomcat was upgraded."""
+    return [
+        name for name, running in collect_message_formats(states).items() if installed.get(name, running) != running
+    ]
 
 
 def list_gaps(states: Mapping[str, State]) -> list[tuple[str, Gap]]:

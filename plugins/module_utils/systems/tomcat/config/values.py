@@ -21,6 +21,7 @@ from .mod_jk.schema import parse_text
 from .mod_jk.types import Backend, Workers
 from .mod_jk.workers import declare_workers, list_members
 from .ports import is_wildcard
+from .replication_key import choose_replication_key
 from .schedule import compute_steps, order_restarts
 from .states import collect_instances, list_saved_drains, list_stopped_by_hand
 
@@ -42,6 +43,7 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
     }
     ids = [instance["id"] for instance in instances]
     secret = _choose_secret(cluster, _find_in_workers(declared, "secret", ids))
+    replication_key = choose_replication_key(cluster)
     packet_size = _choose_packet_size(settings, _find_in_workers(declared, "max_packet_size", ids))
     request = cluster.request
     switched = request.node if request.verb in ("drain", "undrain") else ""
@@ -81,6 +83,7 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
         )
         values[host] = Values(
             secret=secret,
+            replication_key=replication_key,
             packet_size=packet_size,
             request_attributes=request_attributes,
             instances=instances,

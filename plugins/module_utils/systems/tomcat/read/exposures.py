@@ -8,6 +8,7 @@ import re
 from fnmatch import fnmatchcase
 
 from ....catalogue.exposure import Exposure
+from ..config.catalina import encryption
 from ..config.catalina.parser import Server
 from ..config.mod_jk.apache_parser import Directive
 from ..config.mod_jk.parser import ParsedBalancer, ParsedSite
@@ -20,7 +21,7 @@ _FOR_ALL = re.compile(r"require all granted|allow from all|.*/0\b")
 def list_tomcat_exposures(server: Server, java_options: str) -> list[Exposure]:
     """Return the exposures of one Tomcat. AJP without a secret has a rule of its own, and HTTP is the user's site."""
     root = server.document.root
-    is_encrypted = any(setting.startswith("EncryptInterceptor") for setting in server.replication)
+    is_encrypted = encryption.is_encrypted(server.replication)
     exposures = []
     for listener, _line in server.listeners:
         addresses = ["*" if listener.address and is_wildcard(listener.address) else listener.address]

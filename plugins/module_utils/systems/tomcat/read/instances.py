@@ -16,7 +16,7 @@ from ..config.catalina.types import CONTEXTS, RESTART_MARK, Fault, InstanceState
 from ..config.catalina.war import to_context_path
 from ..config.ports import format_endpoint, to_local_address
 from . import ajp
-from .membership import read_membership
+from .membership import has_newer_format, read_membership
 from .tomcats import FoundTomcat
 from .units import InstanceUnit
 
@@ -77,6 +77,8 @@ def read_instance(
         _request_pages(tomcat, pages, cookie, unit.uid if unit else None, state)
     if unit:
         state["membership"] = read_membership(tomcat.base, tomcat.pid)
+        if has_newer_format(tomcat.base, tomcat.pid):
+            state["unverified"].append("a newer version of steadfast.ha has set it up. Use that version")
         is_stopped = unit.is_stopped and not os.path.exists(f"{tomcat.base}/{RESTART_MARK}")
         state["is_stopped_by_hand"] = is_stopped or (unit.is_masked and not state["running"])
     state["serves"] = [

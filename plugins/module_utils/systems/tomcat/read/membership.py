@@ -19,10 +19,22 @@ from ..config.catalina.types import Membership, Peer
 from ..config.ports import format_endpoint
 
 _MAX_BYTES = 1 << 16
-_LINE = re.compile(r"^(member|missed|dropped) ([0-9a-f.:]+) (\d{1,5})$", re.MULTILINE)
+_FORMAT = 1
+#: Without a format number, "dropped" stands for "behind".
+_LINE = re.compile(r"^(member|missed|behind|dropped) ([0-9a-f.:]+) (\d{1,5})$", re.MULTILINE)
 
 
 def _read_file(base: str, pid: int) -> str:
+    return "" if has_newer_format(base, pid) else _read_any_format(base, pid)
+
+
+def has_newer_format(base: str, pid: int) -> bool:
+    """Return whether an instance runs with the files of a newer version of the role."""
+    match = re.search(r"(?m)^format (\d{1,9})$", _read_any_format(base, pid))
+    return bool(match and int(match[1]) > _FORMAT)
+
+
+def _read_any_format(base: str, pid: int) -> str:
     try:
         text = read_bytes(os.path.join(base, "work", "members"), _MAX_BYTES).decode(errors="replace")
     except OSError:  # The account of Tomcat can put anything there.
@@ -42,11 +54,14 @@ def read_membership(base: str, pid: int) -> Optional[Membership]:
     if not text:
         return None
     rows = [(kind, _format_receiver(address, int(port))) for kind, address, port in _LINE.findall(text)]
-    return Membership(
+    membership = Membership(
         members=sorted(receiver for kind, receiver in rows if kind == "member"),
         missed=sorted(receiver for kind, receiver in rows if kind == "missed"),
-        dropped=sorted(receiver for kind, receiver in rows if kind == "dropped"),
+        dropped=sorted(receiver for kind, receiver in rows if kind in ("behind", "dropped")),
     )
+    if match := re.search(r"(?m)^encryption (with-times|without-times)$", text):
+        membership["message_format"] = match[1]
+    return membership
 
 
 def list_members_as_written(base: str, pid: int) -> list[tuple[str, int]]:
@@ -96,7 +111,7 @@ def check_joined(membership: Membership, peers: Sequence[Peer]) -> list[str]:
 
 
 def list_rejoined_peers(membership: Membership, peers: Sequence[Peer]) -> list[str]:
-    """Return the peers that are members again without a restart. Tomcat does not send them what they have missed."""
+    """Return the members that lack session writes of this instance. Tomcat does not send them what they have missed."""
     returned = set(membership["dropped"]) & set(membership["members"])
     return [peer["id"] for peer in peers if returned and _resolve_endpoints(peer) & returned]
 

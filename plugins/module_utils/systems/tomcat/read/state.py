@@ -29,7 +29,7 @@ from .apache import FoundApache, find_apache, read_role_apache
 from .balancer import read_balancer
 from .copies import read_copies
 from .found_pages import find_pages, read_found_balancer
-from .instances import read_instance
+from .instances import END_SESSION, read_instance
 from .journal import read_log_faults
 from .tomcats import FoundTomcat, describe_unit, find_tomcats
 from .units import InstanceUnit, find_instances
@@ -117,6 +117,7 @@ def _start_state(node: Node, query: Query) -> State:
         returned_peers=[],
         dropped_peers={},
         missing_peers={},
+        writable_dirs={},
         balancer=None,
         daemons=[],
         faults=[],
@@ -132,7 +133,13 @@ def _add_tomcat(
 ) -> InstanceState:
     """Add a Tomcat to a state, and return it. ``unit`` is that of an instance of the role. Raises OSError."""
     if unit:
-        instance = read_instance(tomcat, query.expected["instances"].get(name, {}) if query.expected else {}, unit)
+        pages = query.expected["instances"].get(name, {}) if query.expected else {}
+        # A session of the role must not count as a write of a Tomcat that is cut off.
+        instance = read_instance(tomcat, pages, unit, END_SESSION)
+        if instance["running"]:
+            with acting_as(tomcat.account):
+                rights = {path: os.access(path, os.W_OK, effective_ids=True) for path in unit.writable_dirs}
+            state["writable_dirs"].update(rights)
         if instance["answers"] and instance["membership"] and instance["membership"]["members"]:
             instance["copies"] = read_copies(unit, query.expected["peers"] if query.expected else [])
         if instance["running"] and "files" in query.parts:

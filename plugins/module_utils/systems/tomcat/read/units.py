@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import glob
 import os
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
@@ -34,11 +35,14 @@ class InstanceUnit:
     #: its full name, and its ``User=``
     name: str = ""
     user: str = ""
+    #: its ``ReadWritePaths=``, as far as they begin with -. The role writes ``tomcat_writable_dirs`` so.
+    writable_dirs: Sequence[str] = ()
 
 
 def read_units(run: Run, unit_names: Sequence[str]) -> dict[str, InstanceUnit]:
     """Return the name of each instance -> its unit. ``unit_names`` may have wildcards."""
-    properties = ("ActiveState", "MainPID", "UnitFileState", "EnvironmentFiles", "InvocationID", "UID", "User")
+    properties = ["ActiveState", "MainPID", "UnitFileState", "EnvironmentFiles", "InvocationID", "UID", "User"]
+    properties.append("ReadWritePaths")
     units = {}
     for unit_name, unit in sorted(systemd.read_units(run, unit_names, *properties).items()):
         pid = systemd.get_main_pid(unit) if systemd.is_running(unit) else 0
@@ -54,6 +58,7 @@ def read_units(run: Run, unit_names: Sequence[str]) -> dict[str, InstanceUnit]:
             uid=int(unit["UID"]) if unit.get("UID", "").isdecimal() else 0,
             name=unit_name,
             user=unit.get("User", ""),
+            writable_dirs=re.findall(r"(?:^| )-(/.*?)(?= -?/|$)", unit.get("ReadWritePaths", "")),
         )
     return units
 

@@ -70,8 +70,8 @@ def _list_findings(facts: TomcatFacts, kinds: Collection[str]) -> Iterator[Findi
         for gap in copies["gaps"]:
             if gap["kind"] in kinds:
                 finding = describe_gap(name, gap)
-                # Asynchronous copies miss changes also without a crash, and Tomcat never catches up after a cut.
-                # Like asynchronous-replication and sessions-out-of-date, these are warnings.
+                # Asynchronous copies miss changes also without a crash, as asynchronous-replication warns.
+                # After a cut, sessions-out-of-date fails for the same sessions.
                 is_expected = gap["kind"] == "differs" and gap["source"] in asynchronous
                 yield replace(finding, stake="data") if is_expected or is_from_cut(states, name, gap) else finding
 

@@ -4,12 +4,13 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ....catalogue.finding import Finding, NotChecked, Outcome
 from ....catalogue.rule import Rule
-from ..config.states import list_carried_pages, list_peers_lacking_writes, list_stale_instances
+from ..config.states import collect_message_formats, list_carried_pages, list_peers_lacking_writes, list_stale_instances
 from .cluster import (
     CLUSTER_HOW_TO,
     WORKERS_REFERENCE,
@@ -92,13 +93,33 @@ def _check_stale_instances(facts: TomcatFacts) -> Iterator[Finding]:
     for name in list_stale_instances(states):
         host, _slash, instance = name.rpartition("/")
         remedy = ""
-        if list_peers_lacking_writes(states, name):
+        has_own_writes = bool(list_peers_lacking_writes(states, name))
+        if has_own_writes:
             remedy = (
                 "Its restart loses what users wrote on it in that time. When those sessions have ended, or if you "
                 "accept the loss, restart it before any other Tomcat; a rolling change asks for your consent"
             )
         text = f"{name} was out of the cluster for a while, and lacks the session changes of that time"
-        yield Finding(host, text, subject=name, instance=instance, remedy=remedy)
+        # With writes on both sides, only an operator can choose which to lose. Runs and drills go on until then.
+        yield Finding(host, text, subject=name, instance=instance, remedy=remedy, is_intended=has_own_writes)
+
+
+def _check_message_formats(facts: TomcatFacts) -> Iterator[Finding]:
+    formats = collect_message_formats(collect_states(facts))
+    older = [name for name, message_format in formats.items() if message_format == "without-times"]
+    if 0 < len(older) < len(formats):
+        yield Finding("", f"{', '.join(older)} cannot read the encrypted sessions of the newer Tomcats")
+
+
+def _check_writable_dirs(facts: TomcatFacts) -> Iterator[Finding]:
+    """A directory in which no host may write can be meant as the parent of others."""
+    rights = {host: state["writable_dirs"] for host, state in collect_states(facts).items()}
+    for host, own_rights in rights.items():
+        for path, is_writable in own_rights.items():
+            others = [other for other in rights if rights[other].get(path)]
+            if others and not is_writable:
+                text = f"its Tomcat cannot write to {path}, as that of {others[0]} can"
+                yield Finding(host, text, subject=path, command=f"ls -ldn {shlex.quote(path)}")
 
 
 RULES: Sequence[TomcatRule] = (
@@ -282,13 +303,36 @@ RULES: Sequence[TomcatRule] = (
     Rule(
         "sessions-out-of-date",
         "high",
-        "data",
+        "failover",
         needs=["runtime"],
         check=_check_stale_instances,
         title="A Tomcat was out of the cluster, and lacks session changes",
         consequence="Users who fail over to it lose what they wrote in that time",
-        remedy="Restart it before any other Tomcat; a rolling change does so",
+        remedy="Its log says why it has not restarted itself. Run steadfast.ha.tomcat_restart, which begins with it",
         source=CLUSTER_HOW_TO,
+        is_transient=True,
+    ),
+    Rule(
+        "encryption-versions-differ",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_message_formats,
+        title="The Tomcats encrypt their sessions in different ways",
+        consequence="Sessions do not reach the Tomcat that takes over",
+        remedy="Install the same version of Tomcat on all hosts, and run steadfast.ha.tomcat",
+        source="the changelog of Tomcat 10.1.56",
+    ),
+    Rule(
+        "directory-not-writable",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=_check_writable_dirs,
+        title="One Tomcat cannot write to a directory of tomcat_writable_dirs",
+        consequence="Users who fail over to it cannot store their files",
+        remedy="Give it to the user of Tomcat. If the hosts share it, that user needs the same id on all",
+        source="access(2)",
     ),
     Rule(
         "ajp-port-reachable",

@@ -9,8 +9,9 @@ from typing import Optional, TypedDict
 
 from ....host.directories import DirectoryNeed, require_trusted
 from ....uninstall.types import Footprint
+from ..config.catalina.encryption import KEY_FILE
 from ..config.catalina.types import ARCHIVES, MEMBERSHIP_CONTEXT, MEMBERSHIP_DIR, RESTART_MARK
-from ..config.mod_jk.types import Layout
+from ..config.mod_jk.types import TMPFILES_FILE, Layout
 from ..types import Config, Params
 
 _RETURN_NOTE = "all sessions end. The former Tomcats start together, and may wait a minute for each application"
@@ -60,6 +61,7 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[C
         paths += [f"{base}/webapps/{name}" for base in bases for name in tomcat["archives"]]
         paths += [tomcat["home"] + end for end in ("", ".new", ".tar.gz") if tomcat["archive"]]
     if balancer:
+        paths.append(TMPFILES_FILE)
         named = [site["file_name"] for site in balancer["sites"] if "steadfast-" not in site["file_name"]]
         paths += [f"{balancer['layout']['sites_dir']}/{name}" for name in named]
         paths += [f"{balancer['layout']['sites_dir'].replace('-available', '-enabled')}/{name}" for name in named]
@@ -75,6 +77,7 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[C
         directories=[variables["application_dir"]],
         secrets=[
             f"{variables['config_dir']}/ajp-secret",
+            f"{variables['config_dir']}/{KEY_FILE}",
             *(f"{base}/{name}" for base in bases for name in _SECRET_FILES),
         ],
         # logs, and what the applications have written

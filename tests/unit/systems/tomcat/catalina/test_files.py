@@ -15,7 +15,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.config.catalina.parser import parse_environment
 from module_utils.systems.tomcat.config.catalina.war import inspect_archive, is_valid_name
 from module_utils.systems.tomcat.config.file_set import File, FileSet, read_path
-from tomcat_cluster import get_instance, make_application, render_cluster
+from tomcat_cluster import SAME_KEY, get_instance, make_application, render_cluster
 
 SHOP = make_application("shop", checksum="sha256:" + "0123456789abcdef" * 4)
 
@@ -64,9 +64,9 @@ def test_each_change_gives_another_revision() -> None:
         {"environment": {"A": "b"}},
         {"unit_extra": "Nice=1"},
     ]
-    revisions = {render_instance(**variables)["revision"] for variables in changes}
+    revisions = {render_instance(node_files=SAME_KEY, **variables)["revision"] for variables in changes}
     assert len(revisions) == 5
-    assert render_instance()["revision"] in revisions
+    assert render_instance(node_files=SAME_KEY)["revision"] in revisions
 
 
 def test_the_environment_is_quoted_for_systemd() -> None:

@@ -143,7 +143,7 @@ def test_interceptors_of_old_tutorials_have_todays_names_and_none_twice(hosts: H
         (element.get("className") or "").rsplit(".", 1)[-1]
         for element in render_tree(hosts, **variables).iter("Interceptor")
     ]
-    assert names == ["TcpPingInterceptor", "TcpFailureDetector", "MessageDispatchInterceptor"]
+    assert names == ["TcpPingInterceptor", "EncryptInterceptor", "TcpFailureDetector", "MessageDispatchInterceptor"]
 
 
 def test_a_custom_interceptor_is_accepted(hosts: Hosts) -> None:
@@ -153,9 +153,9 @@ def test_a_custom_interceptor_is_accepted(hosts: Hosts) -> None:
     assert interceptors[0].attrib == {"className": "org.example.Own", "loud": "true"}
     # one of Tomcat's is the same by its full name, and there once
     names = [interceptor.get("className") for interceptor in interceptors[1:]]
-    expected = ("TcpPingInterceptor", "TcpFailureDetector", "MessageDispatchInterceptor")
+    expected = ("TcpPingInterceptor", "EncryptInterceptor", "TcpFailureDetector", "MessageDispatchInterceptor")
     assert names == [f"{package}.{name}" for name in expected]
-    assert interceptors[2].get("performReadTest") == "true"
+    assert interceptors[3].get("performReadTest") == "true"
 
 
 def test_replication_and_failover_have_their_valves(hosts: Hosts) -> None:

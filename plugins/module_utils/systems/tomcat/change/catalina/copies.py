@@ -50,7 +50,9 @@ def _request_resending(name: str, unit: InstanceUnit, check: CopyCheck) -> Itera
             response = request_page(unit, f"/.steadfast/resend/{address}/{port}")
         except (AjpError, ParseError):
             continue  # The comparison has failed, too.
-        if response.status != _NOT_FOUND and b"done" not in response.body:
+        if b"behind" in response.body:
+            yield refuse_unknown(f"instance {name}", f"it lacks session writes of {member}, and has not yet restarted")
+        elif response.status != _NOT_FOUND and b"done" not in response.body:
             yield refuse_unknown(f"instance {name}", f"{member} has not yet sent the values that were changed in place")
 
 

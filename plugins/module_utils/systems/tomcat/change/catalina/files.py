@@ -6,13 +6,14 @@ from __future__ import annotations
 
 import glob
 import os
+import zipfile
 from collections.abc import Sequence
 from xml.etree import ElementTree
 
 from .....host.files import read_text
 from .....host.systemd import REVISION, read_revision
 from .....pipeline.rendered_files import RenderedFile, add_header, format_mark
-from ...config.catalina import parser, war
+from ...config.catalina import encryption, parser, war
 from ...config.catalina.types import CONTEXTS, MEMBERSHIP_CONTEXT, InstanceConfig, TomcatConfig
 from ...config.file_set import File, FileSet
 from ..sockets import list_open_files
@@ -33,6 +34,9 @@ def collect_files(config: TomcatConfig, name: str) -> FileSet:
     files.update({f"{base}/{path}": File(target=target) for path, target in instance["links"].items()})
     files[config["unit"]["path"]] = File(config["unit"]["content"])
     files[config["secret_file"]] = File(config["secret"] + "\n", 0o600, is_hidden=True)
+    files[config["key_file"]] = File(is_hidden=True)
+    if config["replication_key"]:
+        files[config["key_file"]] = File(encryption.format_key_file(config["replication_key"]), 0o600, is_hidden=True)
     return FileSet(files, f"{base}/.previous.json")
 
 
@@ -61,6 +65,19 @@ def list_restart_reasons(instance: InstanceConfig, home: str, differing: Sequenc
     if any(path.endswith(".jar (deleted)") and path.startswith((f"{home}/", "/usr/")) for path in list_open_files(pid)):
         reasons.append("Tomcat was upgraded since it started")
     return reasons
+
+
+def read_message_format(home: str) -> str:
+    """Return how the Tomcat that is installed in ``home`` encrypts its messages, or '' if that is not known.
+
+    Since 10.1.56, each message has its time in front. Neither kind reads the other.
+    """
+    try:
+        with war.open_archive(f"{home}/lib/catalina-tribes.jar") as jar:
+            code = jar.read("org/apache/catalina/tribes/group/interceptors/EncryptInterceptor.class")
+    except (OSError, KeyError, zipfile.BadZipFile):
+        return ""
+    return "with-times" if b"ReplayWindow" in code else "without-times"
 
 
 def has_same_environment(instance: InstanceConfig) -> bool:

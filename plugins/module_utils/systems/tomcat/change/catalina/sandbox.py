@@ -27,6 +27,8 @@ from ..sockets import find_free_port
 
 #: What Tomcat or Java log when they fail, or go on without a setting.
 _ERROR = re.compile(r"(?i:failed to set|did not find a matching|No rules found)|^(SEVERE|Caused by|java\.\S+:)")
+#: Tomcats without protection against replay go on without this setting of server.xml, and do not need it.
+_OPTIONAL = re.compile(r"Channel/Interceptor.*replayWindow")
 #: A value that could not be set. It may be a secret.
 _VALUE = re.compile(r"(property [\['][^\]']*[\]']) to [\['].*[\]'](?= did not find|$)")
 #: Options of Java that would take ports, files or memory of the live instance.
@@ -84,7 +86,7 @@ def isolate_server(text: str, free_port: int) -> str:
 def summarize_log(log: str, has_ended: bool) -> str:
     """Return the first errors of a log and their causes. If Tomcat ``has_ended`` without one, return its last lines."""
     lines = [_VALUE.sub(r"\1", line.strip())[:300] for line in log.splitlines() if line.strip()]
-    errors = list(dict.fromkeys(line for line in lines if _ERROR.search(line)))
+    errors = list(dict.fromkeys(line for line in lines if _ERROR.search(line) and not _OPTIONAL.search(line)))
     causes = [line for line in errors[2:] if line.startswith("Caused by")][:2] or errors[2:][-1:]
     if errors or not has_ended:
         return " | ".join(errors[:2] + causes)

@@ -6,13 +6,13 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
 from .....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors
 from .....pipeline.types import Variables
-from . import applications, schema, war
+from . import applications, encryption, schema, war
 from .types import (
     OWN_FILES,
     Application,
@@ -38,7 +38,7 @@ _HIDDEN_DIRS = {"ProtectHome": r"/(home|root|run/user)(/|$)", "PrivateTmp": r"(/
 _SINGLE_LINE = ("user", "base_dir", "home", "java_options", "instances", "environment", "http_address", "farm")
 
 
-def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
+def parse_tomcat_params(variables: Variables, read_node_file: Callable[[str], bytes]) -> tuple[TomcatParams, list[str]]:
     """Return the params and the warnings of a Tomcat host. Raises ValidationError."""
     raise_errors(error for name in _SINGLE_LINE for error in check_single_line(f"tomcat_{name}", variables[name]))
     for entry in (variables, *variables["instances"]):
@@ -65,6 +65,11 @@ def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
     home = variables["home"] or home
     entries = applications.replace_files(variables["applications"], variables["application_files"])
     parsed = [applications.parse_application(entry, variables["application_dir"], api) for entry in entries]
+    key_file = f"{variables['config_dir']}/{encryption.KEY_FILE}"
+    stored_key = ""
+    if variables["cluster_enabled"] and variables["instances"]:
+        server_xml = f"{variables['base_dir']}/{variables['instances'][0]['name']}/conf/server.xml"
+        stored_key = encryption.read_stored_key(key_file, server_xml, read_node_file)
     params = TomcatParams(
         settings=parse_settings(variables, [application for application, _archive in parsed]),
         user=variables["user"],
@@ -75,6 +80,9 @@ def parse_tomcat_params(variables: Variables) -> tuple[TomcatParams, list[str]]:
         base_dir=variables["base_dir"],
         application_dir=variables["application_dir"],
         secret_file=f"{variables['config_dir']}/ajp-secret",
+        key_file=key_file,
+        stored_key=stored_key,
+        encryption_enabled=variables["encryption_enabled"],
         packages=variables["packages"],
         distribution=distribution,
         archive=archive,

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import hashlib
 import os
+import re
 from collections.abc import Sequence
 from typing import TypedDict
 
@@ -46,6 +47,8 @@ class ServerValues(TypedDict):
     instance: TomcatInstance
     #: The AJP secret of the cluster.
     ajp_secret: str
+    #: The ``encryptionKey`` for an ``EncryptInterceptor``, or an empty text if the cluster does not encrypt.
+    replication_key: str
     #: The AJP packet size in bytes, on which Tomcats and balancers agree.
     packet_size: int
     #: For ``allowedRequestAttributesPattern``: the names of each ``JkEnvVar`` in ``mod_jk_sites``, or an empty text.
@@ -81,6 +84,17 @@ class UnitValues(TypedDict):
     home: str
 
 
+class RestartValues(TypedDict):
+    """``computed`` of restart.jspf."""
+
+    #: Whether the unit starts a Tomcat again that has ended without an error.
+    is_started_again: bool
+    #: The name of the host in the inventory.
+    host: str
+    #: The file with the names of the drained hosts.
+    drained_file: str
+
+
 SERVER_XML = Template("tomcat", "server.xml.j2", ServerValues, "tomcat_config_template", "xml")
 CONTEXT_XML = Template("tomcat", "context.xml.j2", ContextValues, "tomcat_context_template", "xml")
 ENVIRONMENT = Template("tomcat", "environment.j2", EnvironmentValues, "tomcat_environment_template")
@@ -91,6 +105,8 @@ _MEMBERSHIP_WEB_XML = Template("tomcat", "membership-web.xml.j2", NoValues, comm
 _MEMBERSHIP_JSP = Template("tomcat", "membership.jsp.j2", NoValues, comment_style="xml")
 _COPIES_JSP = Template("tomcat", "copies.jspf.j2", NoValues, comment_style="xml")
 _RESEND_JSP = Template("tomcat", "resend.jspf.j2", NoValues, comment_style="xml")
+_WRITES_JSP = Template("tomcat", "writes.jspf.j2", NoValues, comment_style="xml")
+_RESTART_JSP = Template("tomcat", "restart.jspf.j2", RestartValues, comment_style="xml")
 #: path below CATALINA_BASE -> its template
 _MEMBERSHIP: dict[str, Template[NoValues]] = {
     MEMBERSHIP_CONTEXT: _MEMBERSHIP_CONTEXT,
@@ -98,6 +114,7 @@ _MEMBERSHIP: dict[str, Template[NoValues]] = {
     f"{MEMBERSHIP_DIR}/WEB-INF/membership.jsp": _MEMBERSHIP_JSP,
     f"{MEMBERSHIP_DIR}/WEB-INF/copies.jspf": _COPIES_JSP,
     f"{MEMBERSHIP_DIR}/WEB-INF/resend.jspf": _RESEND_JSP,
+    f"{MEMBERSHIP_DIR}/WEB-INF/writes.jspf": _WRITES_JSP,
 }
 TEMPLATES = (
     SERVER_XML,
@@ -109,6 +126,9 @@ TEMPLATES = (
     _MEMBERSHIP_WEB_XML,
     _MEMBERSHIP_JSP,
     _COPIES_JSP,
+    _RESEND_JSP,
+    _WRITES_JSP,
+    _RESTART_JSP,
 )
 
 
@@ -125,7 +145,15 @@ def list_members(instance: TomcatInstance, instances: Sequence[TomcatInstance]) 
     ]
 
 
-def render_instance(params: TomcatParams, values: ServerValues, unit_text: str, render: Render) -> InstanceConfig:
+def is_started_again(unit_text: str) -> bool:
+    """Return whether systemd starts a Tomcat with this unit again after it has ended without an error."""
+    settings = re.findall(r"(?m)^[ \t]*Restart[ \t]*=[ \t]*(\S*)", unit_text)
+    return settings[-1:] in (["always"], ["on-success"])
+
+
+def render_instance(
+    params: TomcatParams, values: ServerValues, unit_text: str, drained_file: str, render: Render
+) -> InstanceConfig:
     """Return the files of one instance. Raises ValidationError."""
     instance = values["instance"]
     base = f"{params['base_dir']}/{instance['name']}"
@@ -144,8 +172,13 @@ def render_instance(params: TomcatParams, values: ServerValues, unit_text: str, 
         )
         for name in names
     }
-    templates = _MEMBERSHIP if params["settings"]["cluster_enabled"] else {}
-    membership_files = [render(template, NoValues(), f"{base}/{path}") for path, template in templates.items()]
+    membership_files = []
+    if params["settings"]["cluster_enabled"]:
+        membership_files = [render(template, NoValues(), f"{base}/{path}") for path, template in _MEMBERSHIP.items()]
+        restart_values = RestartValues(
+            is_started_again=is_started_again(unit_text), host=instance["host"], drained_file=drained_file
+        )
+        membership_files.append(render(_RESTART_JSP, restart_values, f"{base}/{MEMBERSHIP_DIR}/WEB-INF/restart.jspf"))
     files = (server_xml, logging, environment, *contexts.values(), *membership_files)
     texts = [(file["path"], file["text"]) for file in files]
     revision = hashlib.sha256(repr((texts, unit_text)).encode()).hexdigest()[:16]
@@ -204,9 +237,10 @@ def _list_directories(params: TomcatParams, bases: Sequence[str]) -> list[FileEn
     read_only = [base + name for base in bases for name in readable]
     writable = [f"{base}/{name}" for base in bases for name in ("logs", "temp", "webapps", "work")]
     secret_dir, secret_name = os.path.split(params["secret_file"])
+    key_name = os.path.basename(params["key_file"])
     instances = [os.path.basename(base) for base in bases]
     return [
-        FileEntry(path=[secret_dir], state="directory", mode="0700", entries=[secret_name]),
+        FileEntry(path=[secret_dir], state="directory", mode="0700", entries=[secret_name, key_name]),
         FileEntry(path=[params["application_dir"]], state="directory", group=user, mode="0750", entries=[ARCHIVES]),
         FileEntry(path=[params["base_dir"]], state="directory", group=user, mode="0750", entries=instances),
         # The plan refuses the directory of an instance that others have filled.

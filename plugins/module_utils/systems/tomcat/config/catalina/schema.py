@@ -88,7 +88,7 @@ INTERCEPTORS: Mapping[str, tuple[str, frozenset[str]]] = {
     "ThroughputInterceptor": (f"{_GROUP}ThroughputInterceptor", _split_words("interval")),
     "EncryptInterceptor": (
         f"{_GROUP}EncryptInterceptor",
-        _split_words("encryptionAlgorithm encryptionKey providerName"),
+        _split_words("encryptionAlgorithm encryptionKey providerName replayWindowTime replayWindowMessageCount"),
     ),
     "OrderInterceptor": (f"{_GROUP}OrderInterceptor", _split_words("expire maxQueue forwardExpired")),
     "FragmentationInterceptor": (f"{_GROUP}FragmentationInterceptor", _split_words("expire maxSize")),

@@ -157,6 +157,11 @@ class TomcatParams(TypedDict):
     base_dir: str
     application_dir: str
     secret_file: str
+    #: the file with the key for sessions, and the key in it or ''
+    key_file: str
+    stored_key: str
+    #: None: as the running cluster has it
+    encryption_enabled: Optional[bool]
     packages: list[str]
     distribution: Distribution
     archive: Source
@@ -251,6 +256,9 @@ class TomcatConfig(TypedDict):
     unit: RenderedFile
     secret: str
     secret_file: str
+    #: the key for sessions; '' unless a server.xml of this host has it
+    replication_key: str
+    key_file: str
     installation: Installation
     writable_dirs: list[str]
     instances: dict[str, InstanceConfig]
@@ -258,14 +266,19 @@ class TomcatConfig(TypedDict):
     stopped_by_hand: list[str]
 
 
-class Membership(TypedDict):
+class _Encryption(TypedDict, total=False):
+    #: how its version of Tomcat encrypts; see ``read_message_format``. Missing if it does not encrypt, or does not say.
+    message_format: str
+
+
+class Membership(_Encryption):
     """The peers of a running instance, each as ``ADDRESS:PORT`` of its receiver."""
 
     #: those to which it sends sessions now
     members: list[str]
     #: those that were down, or did not list it, when its applications started
     missed: list[str]
-    #: those that have been out of the cluster, and have not restarted since
+    #: Those that lack session writes which it has. With the files of 3.0.0: each that was out, and has not restarted.
     dropped: list[str]
 
 

@@ -109,6 +109,7 @@ def parse_balancer_params(
         packages=variables["mod_jk_packages"],
         packages_by_need=distribution["packages"],
         repositories=distribution["repositories"],
+        lock_dir=distribution["lock_dir"],
         modules=variables["mod_jk_modules"],
         disabled_sites=variables["mod_jk_disabled_sites"],
         settle_timeout=variables["mod_jk_settle_timeout"],

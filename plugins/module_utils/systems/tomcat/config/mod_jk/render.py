@@ -19,6 +19,7 @@ from .pages import list_pages, list_used_workers
 from .parser import ParsedBalancer, parse_rendered
 from .schema import split_list
 from .types import (
+    TMPFILES_FILE,
     Backend,
     BalancerConfig,
     BalancerFiles,
@@ -161,6 +162,8 @@ def render_balancer(
     needed = ["apache", "source" if params["source"] else "jk", *modules]
     config = BalancerConfig(
         layout=layout,
+        lock_dir=params["lock_dir"],
+        tmpfiles_file=TMPFILES_FILE,
         steps=files,
         certificates=certificates,
         modules=modules,

@@ -17,6 +17,9 @@ Workers = dict[str, Directives]
 #: Pattern -> worker. A pattern that starts with ! is an exception, and its worker may be * for any.
 Rules = dict[str, str]
 
+#: see ``BalancerConfig.lock_dir``
+TMPFILES_FILE = "/etc/tmpfiles.d/steadfast-apache2.conf"
+
 
 class Layout(TypedDict):
     """Where a distribution has Apache. The user writes the files of the role relative to ``config_dir``."""
@@ -151,6 +154,8 @@ class BalancerParams(TypedDict):
     packages_by_need: dict[str, list[str]]
     #: see ``PackageRequest``
     repositories: list[str]
+    #: see ``BalancerConfig``
+    lock_dir: str
     modules: list[str]
     disabled_sites: list[str]
     settle_timeout: int
@@ -196,6 +201,10 @@ class BalancerConfig(TypedDict):
     """All that a balancer needs to validate and load its files."""
 
     layout: Layout
+    #: the directory that systemd has to create at boot, or ''
+    lock_dir: str
+    #: the file that tells it to
+    tmpfiles_file: str
     #: the files for each of ``Values.steps``; step 0 has the final ones
     steps: list[BalancerFiles]
     #: path -> PEM text
