@@ -29,7 +29,7 @@ def test_they_are_written_alike(project: Path, variable: str) -> None:
         for key in ("health_checks", "cloud_address")
     )
     assert checks == {**dict.fromkeys(("url", "tcp", "command", "user")), **DEFAULTS}
-    assert cloud == {"assign_command": None, "status_command": None, "timeout": 30}
+    assert cloud == {"assign_command": None, "status_command": None, "timeout": 30, "interval": 90}
 
 
 @pytest.mark.parametrize(
