@@ -59,7 +59,7 @@ def list_restarted(before: dict[str, str]) -> list[str]:
 
 def wait_for_members(**counts: int) -> None:
     def count_members() -> dict[str, int]:
-        return {node: shell(node, f"cat {BASE}/work/members").count("\nmember ") for node in counts}
+        return {node: shell(node, f"cd {BASE}; cat work/members").count("\nmember ") for node in counts}
 
     assert poll(count_members, lambda present: present == counts, 90, 0.5) == counts
 

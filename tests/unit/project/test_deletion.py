@@ -27,6 +27,9 @@ EXCEPTIONS = {
     ("roles/redis_cluster/templates/tmpfiles.conf.j2", "tmpfiles"): (
         "systemd ages only the copies of the start guard, by descriptors, and stops at a mount point"
     ),
+    ("plugins/module_utils/systems/tomcat/change/mod_jk/lock_directory.py", "tmpfiles"): (
+        "systemd creates that directory at boot, in an empty /run, before any user can"
+    ),
     ("roles/tomcat/templates/steadfast-tomcat@.service.j2", "rm -r"): (
         "systemd runs it at a start, as Tomcat's user, and only if nothing is mounted below"
     ),

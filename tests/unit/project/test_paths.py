@@ -40,6 +40,7 @@ EXCEPTIONS = {
     "elasticsearch/verbs/drill.py": "default for drills, which run without the role",
     "tomcat/verbs/drill.py": "defaults for drills, which run without the role",
     "redis_cluster/verbs/drill.py": "the logs of the packages. Root must not read a file that the user redis names",
+    "tomcat/config/mod_jk/types.py": "where systemd reads which directories to create",
     "tomcat/read/state.py": "default for modules that run without the role",
     "tomcat/read/drains.py": "the module mod_jk_worker shares this file with the role, and runs without it",
     "mod_jk/tasks/build.yml": "a program of a package that the role installs",

@@ -34,6 +34,7 @@ SOCKET_NAMES = {
 SHARED_DIRECTORIES = {
     "drill/fault/state_directory.py": "only without root, and it checks the owner",
     "drill/probe/base_directory.py": "only without root, and RunDirectory checks the owner",
+    "roles/mod_jk/vars/Debian.yml": "systemd creates it at boot, before any user can",
     "plugins/modules/fetch_large_file.py": "an example",
     "plugins/modules/redis_restore.py": "an example",
 }
