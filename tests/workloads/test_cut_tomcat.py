@@ -22,6 +22,12 @@ UNIT = "steadfast-tomcat@main"
 BASE = "/var/lib/steadfast-tomcat/instances/main"
 KEY_FILE = "/etc/steadfast-tomcat/replication-key.json"
 TMPFILES_FILE = "/etc/tmpfiles.d/steadfast-apache2.conf"
+BROWSER = """
+import http.client, sys
+connection = http.client.HTTPConnection("127.0.0.1", 8080)
+connection.request("GET", f"/shop/{sys.argv[1]}", headers={"Cookie": f"JSESSIONID={sys.argv[2]}"})
+print(connection.getresponse().read().decode())
+"""
 #: Prints what it hears on all interfaces while a user writes: the number of bytes, and whether they name the attribute.
 LISTENER = """
 import socket, urllib.request
@@ -41,12 +47,12 @@ def shell(node: str, script: str, *arguments: str) -> str:
 
 def write(node: str, number: int, session_id: str = "") -> str:
     """Write a number into a session at one Tomcat, and return the id of that session."""
-    page = shell(node, f"curl -sf -b 'JSESSIONID={session_id}' 'http://127.0.0.1:8080/shop/count?n={number}'")
+    page = shell(node, 'python3 -c "$@"', BROWSER, f"count?n={number}", session_id)
     return str(re.findall(r"session (\S+)", page)[0])
 
 
 def read(node: str, session_id: str) -> list[str]:
-    return shell(node, f"curl -sf -b 'JSESSIONID={session_id}' http://127.0.0.1:8080/shop/numbers").split()
+    return shell(node, 'python3 -c "$@"', BROWSER, "numbers", session_id).split()
 
 
 def list_processes() -> dict[str, str]:

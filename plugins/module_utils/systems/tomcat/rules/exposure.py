@@ -10,7 +10,7 @@ REPLICATION = Danger(
     "replication-open",
     "Any host can reach the replication of sessions",
     "The replication has no login: a stranger can read and forge sessions, and send Java objects that Tomcat loads",
-    f"{CLOSE_PORT.text}. Or add an EncryptInterceptor (tomcat_encryption_enabled)",
+    f"{CLOSE_PORT.text}. Or add an EncryptInterceptor",
     "Tomcat, Security Considerations",
 )
 CONTROL = Danger(

@@ -60,8 +60,9 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[C
         paths += [path for archive in tomcat["archives"].values() for path in (archive["path"], archive["deployed"])]
         paths += [f"{base}/webapps/{name}" for base in bases for name in tomcat["archives"]]
         paths += [tomcat["home"] + end for end in ("", ".new", ".tar.gz") if tomcat["archive"]]
-    if balancer:
+    if balancer and balancer["lock_dir"]:
         paths.append(TMPFILES_FILE)
+    if balancer:
         named = [site["file_name"] for site in balancer["sites"] if "steadfast-" not in site["file_name"]]
         paths += [f"{balancer['layout']['sites_dir']}/{name}" for name in named]
         paths += [f"{balancer['layout']['sites_dir'].replace('-available', '-enabled')}/{name}" for name in named]

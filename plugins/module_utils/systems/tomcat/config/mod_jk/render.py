@@ -163,7 +163,7 @@ def render_balancer(
     config = BalancerConfig(
         layout=layout,
         lock_dir=params["lock_dir"],
-        tmpfiles_file=TMPFILES_FILE,
+        tmpfiles_file=TMPFILES_FILE if params["lock_dir"] else "",
         steps=files,
         certificates=certificates,
         modules=modules,

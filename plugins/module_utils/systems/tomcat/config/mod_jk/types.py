@@ -203,7 +203,7 @@ class BalancerConfig(TypedDict):
     layout: Layout
     #: the directory that systemd has to create at boot, or ''
     lock_dir: str
-    #: the file that tells it to
+    #: the file that tells it to, or ''
     tmpfiles_file: str
     #: the files for each of ``Values.steps``; step 0 has the final ones
     steps: list[BalancerFiles]
