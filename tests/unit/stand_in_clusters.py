@@ -185,6 +185,7 @@ def build_cluster(
                 "/etc/ha.d/authkeys": f"auth 1\n1 sha256 {'k' * 64}\n",
                 "/etc/steadfast-redis/password": PASSWORD,
                 tomcat_cluster.SECRET_FILE: "stored\n",
+                tomcat_cluster.KEY_PATH: tomcat_cluster.SAME_KEY["app1"][tomcat_cluster.KEY_PATH].decode(),
             },
         }
         prefix = "" if system == "tomcat" else f"{system}_"

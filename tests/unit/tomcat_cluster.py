@@ -26,7 +26,7 @@ TWO: Hosts = {"app1": {"address": "192.0.2.1"}, "app2": {"address": "192.0.2.2"}
 SECRET_FILE = "/etc/steadfast-tomcat/ajp-secret"
 KEY_PATH = "/etc/steadfast-tomcat/replication-key.json"
 #: for ``node_files``: hosts that have the same key for their sessions
-SAME_KEY = {host: {KEY_PATH: format_key_file("5" * 64).encode()} for host in ("app1", "app2", "app3")}
+SAME_KEY = {host: {KEY_PATH: format_key_file("5" * 64).encode()} for host in ("app1", "app2", "n1", "n2")}
 NEW_NODE = {
     "running": False,
     "problems": [],

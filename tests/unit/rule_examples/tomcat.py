@@ -228,7 +228,7 @@ EXAMPLES: dict[str, Example] = {
     "no-route-binder": edited("JvmRouteBinderValve", "OtherValve"),
     "no-ping-interceptor": edited('}}.TcpPingInterceptor"', '}}.ThroughputInterceptor"'),
     "several-farm-watchers": declared(farm={"watchEnabled": True}),
-    "replication-open": expose("replication-open", "tcp/4000"),
+    "replication-open": expose("replication-open", "tcp/4000", encryption_enabled=False),
     "control-port-open": expose("control-port-open", "tcp/9010", java_options=JMX),
     "status-page-open": expose(
         "status-page-open", "tcp/80", "lb1", mod_jk_sites=[{**SITE, "mounts": ["/*", "/status jk-status"]}]
