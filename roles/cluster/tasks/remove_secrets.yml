@@ -20,7 +20,8 @@
   ansible.builtin.debug:
     msg: >-
       WARNING: {{ item.item }} has left the cluster, and still has its secrets ({{ item.msg | default('the module has failed') | trim }}).
-      Replace them with steadfast.ha.{{ __cluster_stage.system }}_rotate{{ ' -e ha_secrets=ca' if __cluster_stage.system == 'elasticsearch' else '' }}.
+      Replace them with steadfast.ha.{{ __cluster_stage.system }}_rotate{{
+      ' -e ha_secrets=ca, and then with -e ha_secrets=password' if __cluster_stage.system == 'elasticsearch' else '' }}.
   loop: "{{ __cluster_secrets.results | default([]) | rejectattr('paths', 'defined') | list }}"
   loop_control:
     label: "{{ item.item }}"

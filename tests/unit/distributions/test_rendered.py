@@ -111,7 +111,7 @@ def check_redis_cluster(row: Rendered) -> None:
 
 
 def check_elasticsearch(row: Rendered) -> None:
-    tools = ["tar", "dnf-plugins-core", "gnupg2"] if row.is_el else []
+    tools = ["tar", "dnf-plugins-core", "gnupg2", "openssl"] if row.is_el else ["openssl"]
     assert row.packages == [*tools, f"elasticsearch{'-' if row.is_el else '='}{row.config['version']}"]
     assert row.config["packages"] == tools
     assert row.urls == [f"https://artifacts.elastic.co/packages/{row.version}.x/{'yum' if row.is_el else 'apt'}"]

@@ -96,7 +96,9 @@ def test_el_9_has_valkey_and_a_module_stream_of_redis(variables: dict[str, str],
     assert run.render().configs["db1"]["server"]["packages"] == packages
 
 
-@pytest.mark.parametrize(("release", "packages"), [("Rocky 9", ["java", "tar"]), ("Debian 13", ["java"])])
+@pytest.mark.parametrize(
+    ("release", "packages"), [("Rocky 9", ["java", "tar", "openssl"]), ("Debian 13", ["java", "openssl"])]
+)
 def test_an_archive_of_elasticsearch_gets_tar_on_el(release: str, packages: list[str]) -> None:
     source = {"url": "https://example.org/a.tar.gz", "checksum": "sha256:" + "0" * 64}
     variables = {"install": "archive", "source": source, "java_packages": ["java"]}
