@@ -20,14 +20,13 @@
     __cluster_keeps_settings: true
     heartbeat_group: "{{ lookup('steadfast.ha.cluster_group', 'heartbeat') }}"
   pre_tasks:
-    - name: Validate the direction of the migration (to our daemon, or back to Linux-HA)
-      steadfast.ha.cluster_stop:
-        msg: >-
-          direction is '{{ direction }}'. Use -e direction=back to return to Linux-HA heartbeat, or leave it out to migrate.
-          Nothing was changed.
-      when: direction | default('forward') not in ['forward', 'back']
+    - name: Check the direction of the migration (to our daemon, or back to Linux-HA)
+      ansible.builtin.import_tasks: tasks/check_variables.yml
+      vars:
+        playbook_roles: [heartbeat]
+        playbook_names: [direction]
   roles:
     - role: steadfast.ha.heartbeat
       vars:
-        heartbeat_migration: "{{ direction | default('forward') }}"
+        heartbeat_migration: "{{ __playbook.variables.direction | default('forward') }}"
         heartbeat_members: "{{ ansible_play_hosts_all }}"

@@ -19,25 +19,38 @@
     __target: &hosts "{{ query('steadfast.ha.cluster_hosts', 'pacemaker') }}"
     __target_is_single: true
 
-- name: Check that the variable 'step' names a migration step
+- name: Check the variables of the migration
   hosts: *hosts
-  gather_facts: false
+  become: true
+  gather_facts: true
   tasks:
-    - name: Check that the variable 'step' names a migration step
-      steadfast.ha.cluster_stop:
-        msg: "Unknown migration step '{{ step | default('convert') }}'. Set -e step= to convert, switch, back or finish."
-      when: step | default('convert') not in ['convert', 'switch', 'back', 'finish']
+    - name: Check the variables of the migration
+      ansible.builtin.import_tasks: tasks/check_variables.yml
+      vars:
+        playbook_roles: [heartbeat, pacemaker]
+        playbook_names:
+          - step
+          - reviewed
+          - heartbeat_config_dir
+          - heartbeat_service_name
+          - heartbeat_udpport
+          - pacemaker_absent_members
+          - pacemaker_operation_timeout
+          - pacemaker_config_dir
+          - pacemaker_cib_dir
+          - pacemaker_user
+          - pacemaker_services
 
 - name: Convert heartbeat's files to Pacemaker variables
   hosts: *hosts
   become: true
   gather_facts: true
   vars:
-    from_heartbeat_file: "{{ reviewed | default(inventory_dir ~ '/pacemaker_from_heartbeat.yml') }}"
+    from_heartbeat_file: "{{ __playbook.variables.reviewed | default(inventory_dir ~ '/pacemaker_from_heartbeat.yml') }}"
   tasks:
     - name: Write the variables of the cluster for review
       ansible.builtin.include_tasks: tasks/heartbeat_to_pacemaker_convert.yml
-      when: (step | default('convert')) == 'convert'
+      when: __playbook.variables.step | default('convert') == 'convert'
 
 - name: Build the cluster beside heartbeat
   hosts: "{{ ((step | default('convert')) == 'switch') | ternary(query('steadfast.ha.cluster_hosts', 'pacemaker'), 'all:!all') }}"
@@ -46,7 +59,7 @@
   vars:
     __cluster_is_own_playbook: true
     pacemaker_group: "{{ lookup('steadfast.ha.cluster_group', 'pacemaker') }}"
-    from_heartbeat_file: "{{ reviewed | default(inventory_dir ~ '/pacemaker_from_heartbeat.yml') }}"
+    from_heartbeat_file: "{{ __playbook.variables.reviewed | default(inventory_dir ~ '/pacemaker_from_heartbeat.yml') }}"
     # the cluster knows its resources and leaves them alone: heartbeat still runs them
     pacemaker_maintenance: true
   pre_tasks:
@@ -75,7 +88,7 @@
       vars:
         # heartbeat is still needed, also for a rollback
         __node_openings_of_play:
-          - {name: heartbeat, protocol: udp, port: "{{ heartbeat_udpport | default(694) }}", from: "{{ pacemaker_members }}"}
+          - {name: heartbeat, protocol: udp, port: "{{ __playbook.variables.heartbeat_udpport | default(694) }}", from: "{{ pacemaker_members }}"}
 
 - name: Switch to Pacemaker, roll back, or remove heartbeat's files
   hosts: "{{ ((step | default('convert')) != 'convert') | ternary(query('steadfast.ha.cluster_hosts', 'pacemaker'), 'all:!all') }}"
@@ -96,13 +109,13 @@
     - name: Run the migration steps
       ansible.builtin.include_tasks: tasks/heartbeat_to_pacemaker_step.yml
       vars:
-        __migration_goal: "{{ step }}"
+        __migration_goal: "{{ __playbook.variables.step }}"
       # In check mode there is no cluster yet that could take over.
-      when: step != 'switch' or not ansible_check_mode
+      when: __playbook.variables.step != 'switch' or not ansible_check_mode
 
     - name: Show the result
       steadfast.ha.cluster_verdict:
         title: heartbeat to Pacemaker
-        msg: "{{ 'Nothing was changed.' if ansible_check_mode else 'The step ' ~ step ~ ' is done.' }}"
+        msg: "{{ 'Nothing was changed.' if ansible_check_mode else 'The step ' ~ __playbook.variables.step ~ ' is done.' }}"
         release: "{{ ansible_play_hosts_all }}"
       run_once: true

@@ -72,6 +72,10 @@
   become: true
   gather_facts: false
   tasks:
+    - name: Read the variables for the health check
+      ansible.builtin.import_tasks: tasks/pacemaker_variables.yml
+      tags: [config]
+
     - name: Check the health of the cluster
       ansible.builtin.import_tasks: tasks/pacemaker_health.yml
       tags: [config]

@@ -19,3 +19,4 @@
       ansible.builtin.import_tasks: tasks/pacemaker_operate.yml
       vars:
         operation: clear
+        operation_names: [ha_resource]

@@ -20,4 +20,5 @@
     - name: Run the Pacemaker operation, and check the health of the cluster
       ansible.builtin.import_tasks: tasks/pacemaker_operate.yml
       vars:
-        operation: "{{ maintenance | default(true) | bool | ternary('maintenance', 'unmaintenance') }}"
+        operation: "{{ __playbook.variables.maintenance | default(true) | ternary('maintenance', 'unmaintenance') }}"
+        operation_names: [maintenance]

@@ -5,7 +5,7 @@
 # Variable: from_heartbeat_file
 - name: Read heartbeat's files
   ansible.builtin.slurp:
-    src: "{{ heartbeat_config_dir | default('/etc/ha.d') }}/{{ item }}"
+    src: "{{ __playbook.variables.heartbeat_config_dir | default('/etc/ha.d') }}/{{ item }}"
   loop: [ha.cf, haresources]
   register: from_heartbeat_files
   no_log: "{{ ha_no_log | default(true) }}"
@@ -22,7 +22,7 @@
 
 - name: List the scripts in resource.d
   ansible.builtin.find:
-    paths: "{{ heartbeat_config_dir | default('/etc/ha.d') }}/resource.d"
+    paths: "{{ __playbook.variables.heartbeat_config_dir | default('/etc/ha.d') }}/resource.d"
     file_type: any
   register: from_heartbeat_scripts
 

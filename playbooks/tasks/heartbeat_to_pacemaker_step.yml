@@ -7,7 +7,7 @@
   steadfast.ha.pacemaker_migration_plan:
     goal: "{{ __migration_goal }}"
     members: "{{ pacemaker_members | default(groups[pacemaker_group | default(target | default('pacemaker'))]) }}"
-    absent: "{{ pacemaker_absent_members | default([]) }}"
+    absent: "{{ __playbook.variables.pacemaker_absent_members | default([]) }}"
     last: "{{ __migration.decision | default({}) }}"
   register: __migration
   run_once: true
@@ -24,14 +24,14 @@
     resources: >-
       {{ (pacemaker_resources | default([]) + pacemaker_web_servers | default([])) | map('dict2items')
          | map('selectattr', 'key', 'in', ['vip', 'address', 'filesystem']) | map('list') | map('items2dict') | list }}
-    config_dir: "{{ heartbeat_config_dir | default(omit) }}"
-    service_name: "{{ heartbeat_service_name | default(omit) }}"
+    config_dir: "{{ __playbook.variables.heartbeat_config_dir | default(omit) }}"
+    service_name: "{{ __playbook.variables.heartbeat_service_name | default(omit) }}"
     layout:
-      config_dir: "{{ pacemaker_config_dir | default(omit) }}"
-      cib_dir: "{{ pacemaker_cib_dir | default(omit) }}"
-      user: "{{ pacemaker_user | default(omit) }}"
-      services: "{{ pacemaker_services | default(omit) }}"
-    timeout: "{{ pacemaker_operation_timeout | default(omit) }}"
+      config_dir: "{{ __playbook.variables.pacemaker_config_dir | default(omit) }}"
+      cib_dir: "{{ __playbook.variables.pacemaker_cib_dir | default(omit) }}"
+      user: "{{ __playbook.variables.pacemaker_user | default(omit) }}"
+      services: "{{ __playbook.variables.pacemaker_services | default(omit) }}"
+    timeout: "{{ __playbook.variables.pacemaker_operation_timeout | default(omit) }}"
   register: __migration_node
   when: __migration.decision.step != 'end'
 

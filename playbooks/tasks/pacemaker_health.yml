@@ -3,17 +3,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The end of a playbook that does not end with the role. Each node judges the cluster alone.
+# It needs pacemaker_variables.yml before it.
 
 - name: Wait until the cluster is healthy
   steadfast.ha.pacemaker_info:
     wait: "{{ ansible_check_mode | ternary(0, 30) }}"
-    absent: "{{ pacemaker_absent_members | default([]) + operation_offline | default([]) }}"
+    absent: "{{ __playbook.variables.pacemaker_absent_members | default([]) + operation_offline | default([]) }}"
     tolerates: [failures, maintenance, probes, takeover]
     layout:
-      config_dir: "{{ pacemaker_config_dir | default(omit) }}"
-      cib_dir: "{{ pacemaker_cib_dir | default(omit) }}"
-      user: "{{ pacemaker_user | default(omit) }}"
-      services: "{{ pacemaker_services | default(omit) }}"
+      config_dir: "{{ __playbook.variables.pacemaker_config_dir | default(omit) }}"
+      cib_dir: "{{ __playbook.variables.pacemaker_cib_dir | default(omit) }}"
+      user: "{{ __playbook.variables.pacemaker_user | default(omit) }}"
+      services: "{{ __playbook.variables.pacemaker_services | default(omit) }}"
   register: operation_state
 
 - name: Check the health of the cluster

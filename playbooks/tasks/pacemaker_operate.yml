@@ -2,17 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Variable: operation, an action of the module pacemaker_node. It is also done in a cluster that is not healthy.
+# operation is an action of the module pacemaker_node. It is also done in a cluster that is not healthy.
 
-- name: Stop if a misspelt variable would let the operation apply to the whole cluster
-  steadfast.ha.cluster_stop:
-    msg: The variables node and resource have no effect. Write ha_node and ha_resource.
-  when: (node is defined and ha_node is undefined) or (resource is defined and ha_resource is undefined)
+- name: Check the variables
+  ansible.builtin.import_tasks: pacemaker_variables.yml
 
 - name: Check that ha_node names one host of the inventory
   steadfast.ha.cluster_stop:
     msg: Name one node with -e ha_node=NAME. NAME has to be a host of the inventory.
-  when: ha_node is defined and ha_node not in hostvars
+  when: __playbook.variables.ha_node is defined and __playbook.variables.ha_node not in hostvars
 
 - name: Lock the cluster
   ansible.builtin.include_role:
@@ -24,19 +22,21 @@
 - name: Read the state of the node
   steadfast.ha.pacemaker_info:
     layout:
-      config_dir: "{{ pacemaker_config_dir | default(omit) }}"
-      cib_dir: "{{ pacemaker_cib_dir | default(omit) }}"
-      user: "{{ pacemaker_user | default(omit) }}"
-      services: "{{ pacemaker_services | default(omit) }}"
+      config_dir: "{{ __playbook.variables.pacemaker_config_dir | default(omit) }}"
+      cib_dir: "{{ __playbook.variables.pacemaker_cib_dir | default(omit) }}"
+      user: "{{ __playbook.variables.pacemaker_user | default(omit) }}"
+      services: "{{ __playbook.variables.pacemaker_services | default(omit) }}"
   register: operation_before
 
 # The first node does it. The others find it done.
-- name: Run the Pacemaker operation {{ operation }}
+- name: Run the Pacemaker operation
   steadfast.ha.pacemaker_node:
     action: "{{ operation }}"
-    resource: "{{ ha_resource | default('') }}"
-    node: "{{ (hostvars[ha_node].pacemaker_node_name | default(ha_node)) if ha_node is defined else '' }}"
-    wait_timeout: "{{ pacemaker_operation_timeout | default(omit) }}"
+    resource: "{{ __playbook.variables.ha_resource | default('') }}"
+    node: "{{ (hostvars[operation_host].pacemaker_node_name | default(operation_host, true)) if operation_host else '' }}"
+    wait_timeout: "{{ __playbook.variables.pacemaker_operation_timeout | default(omit) }}"
+  vars:
+    operation_host: "{{ __playbook.variables.ha_node | default('') }}"
   throttle: 1
   when: operation_before.running
   register: operation_result

@@ -33,12 +33,18 @@ from ..module_utils.host.inspection import to_printable
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors, suggest
 from ..module_utils.pipeline.variables.controller import check_writable
 from ..plugin_utils.adopt import directory as adopt_directory
-from ..plugin_utils.runtime.ansible_internals import encrypt_with_vault, get_command_option, get_raw_variables
+from ..plugin_utils.runtime.ansible_internals import (
+    encrypt_with_vault,
+    get_command_option,
+    get_raw_variables,
+    list_extra_names,
+)
 from ..plugin_utils.runtime.ansible_version import refuse_old_ansible
 from ..plugin_utils.runtime.no_log import run_hidden
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables.acceptance import check_accepted_names, read_acceptance
-from ..plugin_utils.variables.resolve import ROLES, find_misspelt, load_options, resolve_variables, to_builtin
+from ..plugin_utils.variables.names import check_names, load_shared_options
+from ..plugin_utils.variables.resolve import ROLES, load_options, resolve_variables, to_builtin
 
 #: options of this run that the next commands need, too -> their names in Ansible
 _OPTIONS = {"-i": "inventory", "--vault-password-file": "vault_password_files", "--vault-id": "vault_ids"}
@@ -105,8 +111,9 @@ class ActionModule(ActionBase):
 
     def _check_settings(self) -> TaskResult:
         options = load_options(["checkup"])
-        options.update(ha_system={"type": "str"}, ha_accept={"type": "raw"})
-        raise_errors(find_misspelt([name for name in self._variables if name.startswith(("ch", "ad", "ha_"))], options))
+        options["ha_system"] = load_shared_options()["ha_system"]
+        accepted = read_acceptance(self._variables, self._templar.template).names
+        check_names(self._variables, options, list_extra_names(self), accepted)
         values = resolve_variables(options, self._variables, self._templar.template)
         if (system := values.get("ha_system")) and system not in READERS:
             raise ValidationError(f"ha_system: unknown system {suggest(system, READERS)}")

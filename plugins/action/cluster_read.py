@@ -20,7 +20,6 @@ from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.types import HostInput, Variables
 from ..module_utils.pipeline.variables.options import Option
 from ..module_utils.pipeline.variables.other_roles import find_other_variables
-from ..plugin_utils.runtime.ansible_internals import list_extra_names
 from ..plugin_utils.runtime.local_files import check_local_files
 from ..plugin_utils.runtime.no_log import Result
 from ..plugin_utils.runtime.node_files import read_node_file
@@ -32,7 +31,7 @@ from ..plugin_utils.steps.results import HostResult, NodeResult
 from ..plugin_utils.steps.state import USUAL_PARTS, read_state
 from ..plugin_utils.steps.step import StepAction
 from ..plugin_utils.variables.distributions import check_family, list_distribution_options
-from ..plugin_utils.variables.resolve import NODE_OPTIONS, find_misspelt, load_options, resolve_variables, to_builtin
+from ..plugin_utils.variables.resolve import NODE_OPTIONS, load_options, resolve_variables, to_builtin
 
 
 class ActionModule(StepAction):
@@ -71,6 +70,7 @@ class ActionModule(StepAction):
         prerequisites.add_node_defaults(self)
         result: HostResult = {"errors": [], "_ansible_no_log": self.is_hidden}
         try:
+            result["other_variables"] = self.check_names([*self._roles, "node"])
             result["variables"] = self._variables
             result["accepted"] = list(self.request.acceptance.names)
             if has_settings:
@@ -91,19 +91,15 @@ class ActionModule(StepAction):
         """The variables of the system's roles by their full names. Raises ValidationError."""
         if "distribution" in self.system.facts:
             check_family(self.task_vars["ansible_facts"])
-        roles = [self.system.name, *self.system.other_roles]
-        options = load_options(roles)
+        options = load_options(self._roles)
         for message in find_other_variables(self.system.name, self.task_vars.get, options):
             print_warning(message)
-        names = [name for name in self.task_vars if name.startswith(tuple(f"{role}_" for role in roles))]
-        # What is given with -e is meant for this run.
-        refused = names if self.system.misspelt == "error" else list_extra_names(self)
-        errors = find_misspelt([name for name in names if name in refused], options)
-        raise_errors(f"{error} A variable of your own needs another name" for error in errors)
-        for message in find_misspelt(names, options):
-            print_warning(message)
-        options = {**NODE_OPTIONS, **list_distribution_options(roles), **options}
+        options = {**NODE_OPTIONS, **list_distribution_options(self._roles), **options}
         return resolve_variables(options, self.task_vars, self._templar.template)
+
+    @property
+    def _roles(self) -> list[str]:
+        return [self.system.name, *self.system.other_roles]
 
     def _parse_params(self, opens_ports: bool) -> Any:
         """Raises ValidationError."""

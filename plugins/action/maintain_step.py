@@ -14,7 +14,7 @@ from typing import Optional, TypedDict
 from ansible.errors import AnsibleError
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.pipeline.errors import ValidationError, find_nearest, format_list, raise_errors
+from ..module_utils.pipeline.errors import ValidationError, format_list, raise_errors
 from ..module_utils.pipeline.operations import maintenance
 from ..module_utils.pipeline.operations.verbs import VerbResult
 from ..module_utils.pipeline.plan import format_steps
@@ -26,7 +26,8 @@ from ..plugin_utils.runtime.locks import release_locks
 from ..plugin_utils.runtime.output import print_section
 from ..plugin_utils.steps.results import STATE
 from ..plugin_utils.systems import SYSTEMS
-from ..plugin_utils.variables.request import check_extra_names
+from ..plugin_utils.variables.acceptance import read_acceptance
+from ..plugin_utils.variables.names import check_names, check_selectors
 from ..plugin_utils.variables.resolve import load_options, resolve_variables, to_builtin
 
 _SHARED_OPTIONS: dict[str, Option] = {"ha_node": {"type": "str"}, "ha_confirm": {"type": "bool"}}
@@ -76,14 +77,9 @@ class ActionModule(ActionBase):
         hostvars = self._variables["hostvars"]
         play_hosts = to_builtin(self._variables["ansible_play_batch"])
         options = load_options(["maintain"])
-        unknown = [name for name in list_extra_names(self) if name not in options]
-        nearest = {name: find_nearest(f"maintain_{name.rpartition('_')[2]}", options, 0.9) for name in unknown}
-        errors = [
-            f"-e {name} has no effect: did you mean {option}?"
-            for name, option in nearest.items()
-            if option and (name.startswith(("main", "ha_")) or "_" not in name)
-        ]
-        raise_errors(errors + check_extra_names(unknown, [*_SHARED_OPTIONS, "ha_no_log"]))
+        check_selectors(list_extra_names(self), ["ha_resource"], "maintain")
+        accepted = read_acceptance(self._variables, self._templar.template).names
+        check_names(self._variables, options, list_extra_names(self), accepted)
         names = [f"{role}_{name}" for role in _ROLES for name in _MEMBER_VARIABLES]
         inventory = {
             host: {name: to_builtin(variables[name]) for name in names if name in variables}

@@ -99,6 +99,9 @@ class ActionModule(StepAction):
         facts = self.gather_missing_facts(prerequisites.FACTS)
         prerequisites.add_node_defaults(self)
         try:
+            # The chores come first, so a typo in a variable of a system has to stop them, too.
+            systems = MEMBER.get(self.task_vars)["clusters"]
+            self.check_names(["node", *(role for system in systems for role in ROLES[system])])
             variables = prerequisites.resolve_node_variables(self)
             if "__cluster_node_scope" in self.task_vars:
                 names = list(scope.CHORES if self.task_vars["__cluster_node_scope"] == "chores" else scope.SETTINGS)

@@ -13,7 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Generic, Literal, Optional
+from typing import Any, Generic, Optional
 
 from ..catalogue.facts import Facts, Member
 from ..catalogue.rule import Gate, Rule
@@ -114,8 +114,6 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     other_roles: Sequence[str] = ()
     #: subsets of facts that the role's defaults use; they are gathered if the play has not done so
     facts: Sequence[str] = ()
-    #: what a variable is that looks like a misspelt variable of the role
-    misspelt: Literal["error", "warning"] = "warning"
 
     def __post_init__(self) -> None:
         """Add the verb that is the same for all systems."""

@@ -24,7 +24,8 @@ from ...module_utils.pipeline.variables.controller import check_writable
 from ..runtime.ansible_internals import get_raw_variables
 from ..runtime.inventory import open_inventory
 from ..variables.acceptance import check_accepted_names, read_acceptance
-from ..variables.resolve import find_misspelt, load_options, resolve_variables, to_builtin
+from ..variables.names import check_names, check_selectors
+from ..variables.resolve import load_options, resolve_variables, to_builtin
 from .store import load_progress
 
 _COMMANDS = tuple(f"drill_{field.name}_command" for field in dataclasses.fields(Commands))
@@ -83,11 +84,7 @@ class DrillVariables:
 
     def _read_stack(self, stack: Stack, is_gameday: bool, is_check_mode: bool) -> Settings:
         nodes = stack.nodes
-        # Not only drill_: a slip in the prefix of drill_fault would widen one drill to the whole series.
-        names = [
-            name for name in {*self._task_vars, *get_raw_variables(self._hostvars, nodes[0])} if name.startswith("d")
-        ]
-        raise_errors(find_misspelt(names, self._options))
+        self._check_names(nodes[0])
         values = self._resolve(nodes[0], [name for name in self._options if name not in _COMMANDS])
         if values["target"] != "holder" and not values["fault"]:
             raise ValidationError("drill_target has no effect without drill_fault. Add -e drill_fault=service_stop")
@@ -177,6 +174,13 @@ class DrillVariables:
         templar = self._templar.copy_with_new_env(available_variables=variables)
         values = resolve_variables({name: self._options[name] for name in names}, variables, templar.template)
         return {name.removeprefix("drill_"): value for name, value in values.items()}
+
+    def _check_names(self, node: str) -> None:
+        """Raises ValidationError. A slip in the name of drill_fault would widen one drill to the whole series."""
+        check_selectors(self._extra_names, ["ha_node", "ha_resource"], "a drill")
+        variables = {**get_raw_variables(self._hostvars, node), **self._task_vars}
+        accepted = read_acceptance(variables, self._templar.template).names
+        check_names(variables, self._options, self._extra_names, accepted)
 
     def _read_commands(self, node: str) -> Commands:
         commands = {name.removesuffix("_command"): value for name, value in self._resolve(node, _COMMANDS).items()}

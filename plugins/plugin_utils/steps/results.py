@@ -106,6 +106,8 @@ class HostResult(TaskResult, total=False):
 
     #: by their full names
     variables: Variables
+    #: unknown variables with a prefix of this run
+    other_variables: list[str]
     #: its ``ha_accept``
     accepted: list[str]
     params: Any

@@ -21,7 +21,7 @@ from ...module_utils.pipeline.types import AnyCluster
 from ..runtime.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, print_section, print_warning
 from .footprints import is_recorded, list_footprints
 from .history import History
-from .results import FilesResult, PlanResult
+from .results import HOST, FilesResult, PlanResult
 from .settings import Settings
 from .step import StepAction
 from .verb_plan import describe_plan
@@ -76,7 +76,7 @@ class RunPlan:
                 diffs[host] += validation["diffs"]
             user_units = [unit["path"] for result in files.values() for unit in result["units"]]
             paragraphs.append(format_diffs(diffs, user_units, is_verbose=Display().verbosity > 0))
-        paragraphs.append(self._decision.plan.report)
+        paragraphs += [self._describe_other_variables(), self._decision.plan.report]
         if not any(self._cluster.states[host]["running"] for host in self._cluster.configs):
             return paragraphs
         if not self._decision.plan.report:
@@ -85,6 +85,11 @@ class RunPlan:
             headline = f"Before this run, the {self._action.system.name} cluster is not healthy."
             paragraphs.append(format_list(headline, format_findings(self._decision.health.errors)))
         return paragraphs
+
+    def _describe_other_variables(self) -> str:
+        results = HOST.collect(self._action.task_vars, self._action.hosts).values()
+        names = sorted({name for result in results for name in result.get("other_variables", ())})
+        return f"This role does not read: {', '.join(names)}." if names else ""
 
     def describe(self, *, has_postponed_checks: bool) -> PlanResult:
         """Return the plan for the task files. In check mode they have nothing to do."""

@@ -22,8 +22,10 @@ from ...module_utils.pipeline.variables.options import Option
 from ..runtime.ansible_internals import add_facts, list_extra_names
 from ..runtime.ansible_version import refuse_old_ansible
 from ..runtime.no_log import Result, run_hidden
+from ..variables.acceptance import read_acceptance
+from ..variables.names import check_names
 from ..variables.request import read_request
-from ..variables.resolve import to_builtin
+from ..variables.resolve import load_options, to_builtin
 from .results import MEMBER, HostResult, Stage
 
 TAGS = ("install", "config", "verify")
@@ -121,6 +123,14 @@ class StepAction(ActionBase):
     def request(self) -> Request:
         """What the operator asks of a verb. Raises ValidationError, which the step params reports."""
         return read_request(self.system, self.task_vars, self._templar.template, list_extra_names(self))
+
+    def check_names(self, roles: Sequence[str]) -> list[str]:
+        """Refuse near misses of the variables of these roles, and return the other names that have their prefixes.
+
+        Raises ValidationError.
+        """
+        accepted = read_acceptance(self.task_vars, self._templar.template).names
+        return check_names(self.task_vars, load_options(roles), list_extra_names(self), accepted)
 
     def needs_step(self, step: str) -> bool:
         """Return whether the plan needs the result of this step. That of the main playbook needs all."""

@@ -4,18 +4,21 @@
 
 from __future__ import annotations
 
+import functools
 import re
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from typing import Any
 
 from ansible.module_utils.common.yaml import yaml_load
 
-from ...module_utils.pipeline.errors import ValidationError, check_unique_names, find_nearest, raise_errors
+from ...module_utils.pipeline.errors import ValidationError, check_unique_names, raise_errors
 from ...module_utils.pipeline.types import Variables
+from ...module_utils.pipeline.variables.acceptance import parse_names
 from ...module_utils.pipeline.variables.addresses import strip_prefixes
 from ...module_utils.pipeline.variables.options import Option, convert_value
 from ...module_utils.pipeline.variables.other_roles import check_other_shape
+from ...module_utils.pipeline.variables.ranges import check_ranges
 
 ROLES = Path(__file__).parents[3] / "roles"
 
@@ -48,16 +51,19 @@ def load_options(roles: Iterable[str]) -> dict[str, Option]:
     """Return the variables of these roles, from all entry points of their argument specs."""
     options: dict[str, Option] = {}
     for role in roles:
-        entry_points = yaml_load((ROLES / role / "meta" / "argument_specs.yml").read_bytes())["argument_specs"]
-        for entry_point in entry_points.values():
-            options = {**entry_point.get("options", {}), **options}
+        for entry_point in _load_entry_points(role):
+            options = {**load_entry_point(role, entry_point), **options}
     return options
 
 
-def find_misspelt(names: Iterable[str], known: Collection[str]) -> list[str]:
-    """Return a message for each name that is nearly a known variable. Other names may be the user's own variables."""
-    nearest = {name: find_nearest(name, known, cutoff=0.9) for name in names if name not in known}
-    return [f"{name} has no effect: did you mean {variable}?" for name, variable in nearest.items() if variable]
+def load_entry_point(role: str, entry_point: str) -> dict[str, Option]:
+    """Return the variables of one entry point of a role."""
+    return dict(_load_entry_points(role)[entry_point].get("options", {}))
+
+
+@functools.cache
+def _load_entry_points(role: str) -> Any:
+    return yaml_load((ROLES / role / "meta" / "argument_specs.yml").read_bytes())["argument_specs"]
 
 
 def resolve_variables(options: Mapping[str, Option], task_vars: Variables, template: Callable[[Any], Any]) -> Variables:
@@ -95,7 +101,14 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
     if not errors and any("undefined" not in error for error in template_errors):
         errors = single_values
     raise_errors(errors or template_errors)
+    _check_numbers(variables, lambda: parse_names(to_builtin(template(task_vars.get("ha_accept")))))
     return variables
+
+
+def _check_numbers(variables: Variables, read_accepted: Callable[[], list[str]]) -> None:
+    """Raise ValidationError for each implausible number, unless ``ha_accept`` names its variable."""
+    errors = {name: check_ranges(name, value) for name, value in variables.items()}
+    raise_errors(error for name, messages in errors.items() for error in messages if name not in read_accepted())
 
 
 def _is_final(option: Option, value: object) -> bool:

@@ -12,6 +12,51 @@ argument_specs:
         type: str
         required: true
         description: The task file of the system that shows the run of one cluster.
+  shared:
+    short_description: The variables that all systems, verbs and drills share
+    options:
+      ha_accept:
+        type: raw
+        description:
+          - The names of findings that you accept, as a list or as a text with commas, such as C([single-link]). See C(docs/systems/rules.md).
+          - The name of a variable accepts that it looks like a typo, or that its number looks implausible.
+      ha_client_ports:
+        type: raw
+        description: >-
+          For heartbeat, keepalived and Pacemaker, a list of what has to answer at the VIPs. An entry is a port, C(ADDRESS:PORT) or a URL.
+          Without it, the ports on which the services listen. V([]) asks nothing.
+      ha_no_log:
+        type: bool
+        description: V(false) shows the results of tasks that may have secrets. Use it only to find a fault.
+      ha_system:
+        type: str
+        description: The system that a drill, a check-up or an adoption works on.
+      target:
+        type: raw
+        description: The inventory group or host pattern that a playbook works on. Without it, all clusters of its system.
+      balancers:
+        type: raw
+        description: With O(target), the inventory group of the balancers of these Tomcats.
+      qnetd:
+        type: str
+        description: The inventory group of the qnetd servers of Pacemaker. Without it, C(pacemaker_qnetd).
+  playbooks:
+    short_description: The variables that only one playbook reads
+    options:
+      maintenance:
+        type: bool
+        description: For C(pacemaker_maintenance). V(false) ends maintenance mode.
+      direction:
+        type: str
+        choices: [forward, back]
+        description: For C(heartbeat_migrate). V(back) returns to Linux-HA.
+      step:
+        type: str
+        choices: [convert, switch, back, finish]
+        description: For C(heartbeat_to_pacemaker). Without it, V(convert).
+      reviewed:
+        type: path
+        description: For C(heartbeat_to_pacemaker). The file with the converted variables. Without it, C(pacemaker_from_heartbeat.yml) beside the inventory.
   verb:
     short_description: Drain, undrain, move, restart, rotate, back up, restore or uninstall
     description:

@@ -14,7 +14,6 @@ from module_utils.pipeline.operations.verbs import check_node, parse_request
 
 # isort: split
 from ansible_collections.steadfast.ha.plugins.plugin_utils.systems import SYSTEMS
-from ansible_collections.steadfast.ha.plugins.plugin_utils.variables.request import check_extra_names
 
 GROUPS = {"keepalived": ["lb1", "lb2"], "mod_jk": ["lb1", "lb2"], "tomcat": ["app1"], "db": ["db1", "db2"]}
 CLUSTERS = find_clusters({host: {} for host in ("lb1", "lb2", "app1", "db1")}, GROUPS)
@@ -47,16 +46,6 @@ def test_a_slip_is_refused(verb: str, variables: dict[str, Any], message: str) -
 def test_an_unknown_node_gets_the_nearest_name() -> None:
     with pytest.raises(ValidationError, match="did you mean 'web1'"):
         check_node("keepalived", "wbe1", ["web1", "db"], ["web1", "db"])
-
-
-@pytest.mark.parametrize("name", ["node", "ha_nodes", "keepalived_node", "ha_ndoe"])
-def test_a_misspelt_node_does_not_restart_all_nodes(name: str) -> None:
-    assert check_extra_names([name], ["ha_node"]) == [f"-e {name} has no effect: did you mean ha_node?"]
-
-
-def test_no_variable_of_a_role_is_taken_for_a_slip() -> None:
-    names = pipeline_run.load_options(path.name for path in (pipeline_run.ROOT / "roles").iterdir())
-    assert check_extra_names([*names, "target"], [name for name in names if name.startswith("ha_")]) == []
 
 
 def test_two_groups_of_one_system_are_two_clusters() -> None:

@@ -255,7 +255,7 @@ def test_a_password_in_a_users_template_is_not_shown(tmp_path: Path) -> None:
 def test_a_misspelt_variable_of_the_command_line_is_refused(tmp_path: Path) -> None:
     copy = CollectionCopy(tmp_path, "keepalived")
     output = " ".join(copy.run([copy.role("main")], "-e", "keepalived_enabeld=no").split())
-    assert "did you mean keepalived_enabled? A variable of your own needs another name" in output
+    assert "did you mean keepalived_enabled?" in output
     assert not (copy.etc / "keepalived.conf").exists()
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 
 from ...catalogue.acceptance import VARIABLE
-from ..errors import ValidationError, suggest
+from ..errors import ValidationError, find_nearest, suggest
 
 
 def parse_names(value: object) -> list[str]:
@@ -26,6 +26,11 @@ def parse_names(value: object) -> list[str]:
 
 
 def check_names(names: Iterable[str], known: Collection[str]) -> list[str]:
-    """Return an error for each name that is that of no rule and no gate."""
-    rules = [name.partition(":")[0] for name in names]
+    """Return an error for each name that is that of no rule, no gate and no variable."""
+    rules = [name.partition(":")[0] for name in names if not _is_variable(name, known)]
     return [f"{VARIABLE}: there is no rule {suggest(rule, sorted(known))}" for rule in rules if rule not in known]
+
+
+def _is_variable(name: str, rules: Collection[str]) -> bool:
+    """Return whether a name may be that of a variable, and is no rule that was written with underscores."""
+    return name.isidentifier() and not find_nearest(name.replace("_", "-"), rules, cutoff=0.9 if "_" in name else 0.6)

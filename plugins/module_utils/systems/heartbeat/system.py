@@ -67,6 +67,4 @@ HEARTBEAT: System[Params, State, Values, Config, Validation] = System(
     verbs=plans.VERBS,
     list_drained=cluster.list_drained,
     logs="'journalctl -u heartbeat'",
-    # A misspelt variable leaves a default in force, and that would show only in the next failover.
-    misspelt="error",
 )
