@@ -73,7 +73,7 @@ RANGES: Mapping[str, Range] = {
     "keepalived_mail.timeout": _seconds(1, 900),
     "keepalived_listen_seconds": _seconds(0, 600),
     "maintain_timeout": _seconds(5, 86400),
-    "mod_jk_maintain_seconds": _seconds(1, 3600),
+    "mod_jk_maintain_seconds": _seconds(1, 3600, allows_zero=True),
     "node_rollback_seconds": _seconds(1, 3600),
     "node_time_max_offset": _seconds(0.001, 90),
     "pacemaker_links.ping_interval": _milliseconds(20, 60_000),
