@@ -34,8 +34,10 @@ class ActionModule(StepAction):
         """Raises ValidationError."""
         names = self.arguments["names"]
         extra_names = list_extra_names(self)
-        own = {name: option for name, option in load_entry_point("cluster", "playbooks").items() if name in names}
-        options = {**own, **load_options(self.arguments["roles"])}
+        of_playbook = {
+            name: option for name, option in load_entry_point("cluster", "playbooks").items() if name in names
+        }
+        options = {**of_playbook, **load_options(self.arguments["roles"])}
         check_selectors(
             extra_names, [name for name in ("ha_node", "ha_resource") if name not in names], "this playbook"
         )
@@ -43,13 +45,15 @@ class ActionModule(StepAction):
         raise_errors(
             f"-e {role}_{name} has no effect on this playbook: did you mean {name}?"
             for role in self.arguments["roles"]
-            for name in own
+            for name in of_playbook
             if f"{role}_{name}" in extra_names
         )
         check_names(self.task_vars, options, extra_names, read_acceptance(self.task_vars, self._templar.template).names)
         known = {**load_shared_options(), **options}
         variables = resolve_variables({name: known[name] for name in names}, self.task_vars, self._templar.template)
         raise_errors(
-            f"{name} has no value. Give it one, or leave it out" for name in own if variables.get(name, 0) is None
+            f"{name} has no value. Give it one, or leave it out"
+            for name in of_playbook
+            if variables.get(name, 0) is None
         )
         return variables

@@ -5,6 +5,8 @@
 confirmed_writes.py HOST PORT KEY
 """
 
+from __future__ import annotations
+
 import contextlib
 import socket
 import sys

@@ -41,7 +41,8 @@ def list_known(run: str) -> list[str]:
 
 def misspell(name: str) -> Iterator[str]:
     """Yield the usual slips."""
-    prefix, stem = split_name(name).prefix, split_name(name).stem
+    prefix = split_name(name).prefix
+    stem = split_name(name).stem
     for index in range(len(prefix) + 1, len(name)):
         yield name[:index] + name[index + 1 :]
         yield name[:index] + name[index] + name[index:]
@@ -181,7 +182,9 @@ def test_an_empty_target_does_not_mean_all_clusters() -> None:
 
 def list_variables(data: Any) -> Iterator[str]:
     """Yield the keys of a file of variables, and of the groups and hosts of an inventory."""
-    for key, value in data.items() if isinstance(data, dict) else ():
+    if not isinstance(data, dict):
+        return
+    for key, value in data.items():
         yield str(key)
         if not split_name(str(key)).prefix:
             yield from list_variables(value)
@@ -207,6 +210,8 @@ def test_each_variable_that_a_page_names_is_in_an_argument_spec() -> None:
     others = re.compile(
         r"\w+_result|elasticsearch_(health|master)|pacemaker_qnetd|\w+_t|keepalived_(connect_any|script)|demo_\w+"
         r"|ha_(clustermsg|config|logger|propagate|suspend)|node_(exporter|list)"
+        # The page about typos shows some.
+        r"|redis_cluster_(tls)?|keepalived_exporter_port|node"
     )
     unknown = [name for name in names - known if split_name(name).prefix or name in of_commands]
     assert [name for name in unknown if not others.fullmatch(name)] == []

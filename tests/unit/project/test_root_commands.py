@@ -32,6 +32,7 @@ FUNCTIONS = {
     "heal_timer.py _arm_process": _DRILL,
     "executor.py _spawn_process": _DRILL,
     "run_directory.py _spawn_agent": _DRILL,
+    "guard.py run_handover": "only the unit runs it, as the user of the server",
     "command.py send": "the probe has asked at its start",
     "snapshot.py run_server": "check_program has asked",
 }

@@ -187,6 +187,7 @@ def _is_slip(written: str, right: str, shortest: int = 3) -> bool:
     start = next((index for index, pair in enumerate(zip(written, right)) if pair[0] != pair[1]), None)
     if start is None:
         return True
-    first, second = written[start:], right[start:]
+    first = written[start:]
+    second = right[start:]
     is_swapped = first[:2] == second[1::-1] and first[2:] == second[2:]
     return is_swapped or first[1:] == second[1:] or first[1:] == second or first == second[1:]

@@ -101,11 +101,13 @@ def choose_backup(backups: Sequence[StoredBackup], members: Collection[str]) -> 
 
     A backup that cannot be restored is never passed over: an older one would lack keys, and look like a success.
     """
-    own = [backup for backup in backups if not set(backup["hosts"]).isdisjoint(members)]
-    newest = [backup for backup in backups if not own or backup in own or not backup["hosts"]][-1]
+    of_cluster = [backup for backup in backups if not set(backup["hosts"]).isdisjoint(members)]
+    newest = [backup for backup in backups if not of_cluster or backup in of_cluster or not backup["hosts"]][-1]
     if newest["errors"]:
         raise ValidationError(*newest["errors"], *filter(None, [_describe_others(backups, newest).strip()]))
-    if not own and any(backup["hosts"] and set(backup["hosts"]).isdisjoint(newest["hosts"]) for backup in backups):
+    if not of_cluster and any(
+        backup["hosts"] and set(backup["hosts"]).isdisjoint(newest["hosts"]) for backup in backups
+    ):
         headline = "ha_backup has backups of several clusters, and none of this one. Name one of them."
         raise ValidationError(format_list(headline, [_describe_backup(backup) for backup in reversed(backups)]))
     return newest
