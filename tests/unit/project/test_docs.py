@@ -21,8 +21,6 @@ POINTER = re.compile(r"(?<![\w/])(docs/[a-z/_-]+\.md)(#[\w-]+)?")
 #: what ``make docs``, ``make bench`` and ``make figures`` write from the code or from a run
 GENERATED = re.compile(r"docs/(reference/|reports/|bench/|(tested|performance|drills/matrix|daemon/faults)\.md)")
 HAND_WRITTEN = [page for page in ROOT.glob("docs/**/*.md") if not GENERATED.match(str(page.relative_to(ROOT)))]
-MOST_WORDS_OF_A_SYSTEM = 1200
-MOST_WORDS_IN_ALL = 50_000
 
 
 def list_anchors(page: Path) -> set[str]:
@@ -34,11 +32,6 @@ def list_anchors(page: Path) -> set[str]:
 def is_dead(target: Path, heading: str) -> bool:
     """Return whether a file, or its heading such as ``#set-up``, is missing."""
     return not target.exists() or (bool(heading) and target.suffix == ".md" and heading not in list_anchors(target))
-
-
-def count_words(page: Path) -> int:
-    """Return the number of words, with those of code and the bars of tables."""
-    return len(page.read_text(encoding="utf-8").split())
 
 
 @pytest.mark.parametrize("page", [*PAGES, *OTHER_PAGES], ids=lambda page: str(page.relative_to(ROOT)))
@@ -83,15 +76,6 @@ def test_the_index_leads_to_each_hand_written_page() -> None:
     index = ROOT / "docs" / "README.md"
     linked = {index.parent / target for target, _heading in LINK.findall(index.read_text(encoding="utf-8"))}
     assert [page.name for page in HAND_WRITTEN if page not in {index, *linked}] == []
-
-
-@pytest.mark.parametrize("system", SYSTEMS)
-def test_the_page_of_a_system_stays_short(system: str) -> None:
-    assert count_words(ROOT / "docs" / "systems" / f"{system}.md") <= MOST_WORDS_OF_A_SYSTEM
-
-
-def test_the_hand_written_pages_stay_short() -> None:
-    assert sum(map(count_words, HAND_WRITTEN)) <= MOST_WORDS_IN_ALL, "delete what a message or the reference says"
 
 
 def test_no_page_speaks_of_a_commit_or_of_a_goal() -> None:

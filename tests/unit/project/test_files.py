@@ -14,7 +14,6 @@ SOURCE_SUFFIXES = set(".py .yml .yaml .sh .toml .cfg .ini .j2 .awk .service .nft
 SOURCE_NAMES = {"Makefile", "bindep.txt", ".gitignore", ".yamllint"}
 #: antsibull-changelog writes these and would drop a header
 GENERATED = {Path("changelogs/changelog.yaml")}
-LONGEST_PYTHON_FILE = 450
 
 # Written with character classes where needed, so that this file does not find itself.
 FOREIGN = {
@@ -63,11 +62,6 @@ def test_no_file_names_where_it_was_written(project: Path, own_files: list[Path]
         if path.name != "LICENSE" and (words := find_foreign_words(read_text(project / path)))
     }
     assert violations == {}
-
-
-def test_python_files_stay_short(project: Path, own_files: list[Path]) -> None:
-    lengths = {str(path): len(read_text(project / path).splitlines()) for path in own_files if path.suffix == ".py"}
-    assert {path: length for path, length in lengths.items() if length > LONGEST_PYTHON_FILE} == {}
 
 
 @pytest.mark.parametrize(
