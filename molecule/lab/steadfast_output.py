@@ -22,6 +22,7 @@ SECRETS = {
     "cat /etc/keepalived/keepalived.conf": r'auth_pass\s+"?([^"\s]+)',
     "base64 /etc/corosync/authkey": r"^(\S{40})",
     "cat /etc/steadfast-redis/password /etc/steadfast-tomcat/ajp-secret /root/*.password": r"^(\S+)",
+    "cat /etc/steadfast-tomcat/replication-key.json": r'"key": "(\w+)"',
 }
 
 

@@ -147,6 +147,17 @@ def test_it_waits_for_the_end_of_a_cut_that_heals_in_parts() -> None:
     assert read("app2", session_id) == ["1"]
 
 
+def test_a_tomcat_that_has_started_during_a_cut_restarts_itself() -> None:
+    session_id = write("app1", 1)
+    EXAMPLE.lab.partition(["app2"], ["app1", "app3"])
+    shell("app2", f"systemctl restart {UNIT}")
+    wait_for_log("app2", "Server startup in")
+    before = list_processes()
+    EXAMPLE.lab.heal()
+    expect_restart("app2", before)
+    assert read("app2", session_id) == ["1"]
+
+
 def test_verify_passes_under_load_and_no_tomcat_restarts() -> None:
     before = list_processes()
     with run_client(EXAMPLE, *choose_client(EXAMPLE)) as load:

@@ -144,8 +144,7 @@ def _list_arguments(example: Example, cell: Cell, reports: Path) -> list[str]:
     variables = {
         "ha_system": fault.drilled_system or cell.system.name,
         "drill_confirm": True,
-        # A Tomcat does not catch up after the cut of an earlier cell.
-        "ha_accept": ["drill-destroys-data", "sessions-not-copied"],
+        "ha_accept": ["drill-destroys-data"],
         "drill_series": [step, *end],
         "drill_report_dir": str(reports),
         "drill_power_off_command": _format_lab_command(example, "power off $NODE"),
