@@ -101,7 +101,7 @@ def find_meant(name: str, known: Collection[str], *, is_extra: bool = False) -> 
         if not (is_exact or is_extra) and prefix in _COMMON_PREFIXES and "_" not in stem:
             continue
         meaning = _MEANINGS.get((prefix, _list_words(stem)))
-        if meaning in known:
+        if meaning and meaning in known:
             return [meaning]
         if meant := _match(stem, [other for other in names if other.prefix == prefix]):
             return meant

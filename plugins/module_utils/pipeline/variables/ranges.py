@@ -35,6 +35,7 @@ RANGES: Mapping[str, Range] = {
     "*.health_checks.interval": _seconds(0.05, 600),
     "*.health_checks.timeout": _seconds(0.01, 600),
     "*.health_checks.start_period": _seconds(0, 3600),
+    "*.cloud_address.interval": _seconds(1, 7200),
     "*.cloud_address.timeout": _seconds(1, 900),
     "elasticsearch_settle_timeout": _seconds(1, 86400),
     "redis_cluster_settle_timeout": _seconds(1, 21600),
