@@ -71,27 +71,24 @@ lab: containers setup $(BUILD) ## Prepare all that tests on containers need
 	@mkdir -p build/log
 
 ##@ Test
-.PHONY: check test test-changed gate rotation stages explain
+.PHONY: check test test-changed gate rotation stages
 check: ## Lint and unit tests; needs neither root nor containers
-	@$(MAKE) stages STAGES="$(CHECK)" STEADFAST_LOG=$(or $(STEADFAST_LOG),failures)
+	@$(MAKE) stages STAGES="$(CHECK)"
 
 test: containers ## The same, and a cluster on real nodes; CI=1 adds integration tests and more clusters
-	@$(MAKE) stages STAGES="$(if $(CI),$(CI_TEST),$(TEST))" STEADFAST_LOG=$(or $(STEADFAST_LOG),failures)
+	@$(MAKE) stages STAGES="$(if $(CI),$(CI_TEST),$(TEST))"
 
 test-changed: venv ## What a change needs; LIST=1 only lists it: make test-changed [SINCE=REV] [LIST=1]
 	@$(TIERS) changed $(SINCE:%=--since='%')
 
-gate: venv ## What a release still waits for: make gate [LIST=1] [ANEW=1]
-	@$(TIERS) gate $(if $(filter-out 0,$(ANEW)),--anew)
+gate: venv ## What a release still waits for: make gate [LIST=1]
+	@$(TIERS) gate
 
 rotation: venv ## The other stages, the oldest first: make rotation [HOURS=4] [LIST=1]
 	@$(TIERS) rotation $(HOURS:%=--hours=%)
 
 stages: $(if $(filter-out lint unit,$(STAGES)),setup $(BUILD),venv) ## Run some stages and log their results: make stages STAGES="lint long-keepalived"
 	@STEADFAST_BUILT=1 $(TOOLS)/stages $(STAGES)
-
-explain: venv ## Write down why a test has failed: make explain TEST=NAME CAUSE="..." [REMOVED=1]
-	@$(TIERS) explain $(if $(filter-out 0,$(REMOVED)),--removed) -- "$${TEST:-}" "$${CAUSE:-}"
 
 ##@ Single checks and measurements
 .PHONY: lint ansible-lint unit programs plays rendered simulation soak fuzz bench compare-runs many-hosts workflows sanity format

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Builds and breaks each system on each distribution. A job that passes shows its line for tests/results.jsonl.
+# Builds and breaks each system on each distribution. A job that passes shows its line of the log of results.
 
 name: Systems
 
@@ -60,7 +60,7 @@ jobs:
         run: make stages STAGES="core-$SCENARIO" IMAGE="$IMAGE" ANSIBLE=newest PACKAGES=--lab
 
       - name: Show the result
-        run: git diff --unified=0 tests/results.jsonl | sed -n 's/^+{/    {/p' >> "$GITHUB_STEP_SUMMARY"
+        run: sed 's/^/    /' build/log/results.jsonl >> "$GITHUB_STEP_SUMMARY"
 
       - name: Keep the output and the reports of drills
         if: always()

@@ -58,8 +58,6 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     logged = [item for item in items if item.get_closest_marker("logged")]
     if logged and os.environ.get("STEADFAST_RESUME"):
         gate = Gate(read_results())
-        failed = {failure.test for failure in gate.list_open_failures()}
         for item in logged:
-            test = name_variant(item.nodeid)
-            if test not in failed and gate.has_passed(test, os.environ["STEADFAST_STAGE"]):
-                item.add_marker(pytest.mark.skip(reason="has passed: see tests/results.jsonl"))
+            if gate.is_done(name_variant(item.nodeid), os.environ["STEADFAST_STAGE"]):
+                item.add_marker(pytest.mark.skip(reason="has passed, and none of its files has changed since"))

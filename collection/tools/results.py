@@ -1,22 +1,27 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The log of test results, ``tests/results.jsonl``. Lines are only added, so a pass never hides a failure."""
+"""The log of test results: the newest result of each test.
+
+Tests write to a file that git ignores. `make release` copies its results into the file that is committed.
+"""
 
 from __future__ import annotations
 
 import dataclasses
+import fcntl
 import json
 import os
 import platform
 import subprocess
 import time
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-LOG = Path("tests/results.jsonl")
+RELEASE_LOG = Path("tests/results.jsonl")
+LOCAL_LOG = Path("build/log/results.jsonl")
 #: What test runs and `make release` write. A change of these files is no change of the code.
 OUTPUTS = (
-    str(LOG),
+    str(RELEASE_LOG),
     "tests/matrix/*.json",
     "docs/tested.md",
     "docs/drills/matrix.md",
@@ -34,12 +39,12 @@ class Result:
     commit: str
     #: a stage, which is a target of make, or the id of a pytest test
     test: str
-    #: "passed" or "failed"; "explained" or "removed" with the cause of a failure; "begun" for a release
+    #: "passed" or "failed"
     verdict: str
     seconds: int = 0
     #: UTC, ISO 8601
     time: str = ""
-    #: the machine, versions, or the cause
+    #: the machine, and versions
     details: Mapping[str, str] = dataclasses.field(default_factory=dict)
 
 
@@ -71,23 +76,55 @@ def name_variant(test: str) -> str:
 
 
 def add_result(commit: str, test: str, verdict: str, seconds: float = 0, **details: str) -> None:
-    """Add a line, with the present time and this machine."""
+    """Replace the result of a test in the local log, with the present time and this machine."""
     machine = f"{os.cpu_count()} cores, {platform.machine()}"
     now = time.strftime("%FT%TZ", time.gmtime())
     result = Result(
         commit, test, verdict, round(seconds), now, {"collection": read_version(), "machine": machine, **details}
     )
-    with LOG.open("a", encoding="utf-8") as log:
-        log.write(json.dumps(dataclasses.asdict(result)) + "\n")
+    LOCAL_LOG.parent.mkdir(parents=True, exist_ok=True)
+    # Two stages run at a time, and one may be root's. So the lock is on the directory, and the file is replaced.
+    directory = os.open(LOCAL_LOG.parent, os.O_RDONLY)
+    try:
+        fcntl.flock(directory, fcntl.LOCK_EX)
+        _write_log(LOCAL_LOG, [*_read_log(LOCAL_LOG), result])
+    finally:
+        os.close(directory)
 
 
-def read_results() -> list[Result]:
-    """Return all lines, the oldest first. Ends the program at a line that is damaged."""
+def read_results() -> dict[str, Result]:
+    """Return the newest result of each test, from both logs. Ends the program at a line that is damaged."""
+    return _keep_newest([*_read_log(RELEASE_LOG), *_read_log(LOCAL_LOG)])
+
+
+def read_release_results() -> list[Result]:
+    """Return the results that are committed, the oldest first."""
+    return list(_keep_newest(_read_log(RELEASE_LOG)).values())
+
+
+def record_results() -> None:
+    """Copy the local results into the log that is committed."""
+    _write_log(RELEASE_LOG, read_results().values())
+
+
+def _keep_newest(results: Iterable[Result]) -> dict[str, Result]:
+    newest = {result.test: result for result in sorted(results, key=lambda result: result.time)}
+    return {result.test: result for result in sorted(newest.values(), key=lambda result: result.time)}
+
+
+def _read_log(path: Path) -> list[Result]:
     results = []
-    for number, line in enumerate(LOG.read_text(encoding="utf-8").splitlines(), 1):
+    lines = path.read_text(encoding="utf-8").splitlines() if path.exists() else []
+    for number, line in enumerate(lines, 1):
         try:
             results.append(Result(**json.loads(line)))
         except (TypeError, ValueError) as error:
-            raise SystemExit(f"{LOG}:{number} is not a result ({error}). Restore the line from git.") from None
-    # A merge of two branches does not keep the order.
-    return sorted(results, key=lambda result: result.time)
+            raise SystemExit(f"{path}:{number} is not a result ({error}). Remove that line.") from None
+    return results
+
+
+def _write_log(path: Path, results: Iterable[Result]) -> None:
+    lines = [json.dumps(dataclasses.asdict(result)) + "\n" for _test, result in sorted(_keep_newest(results).items())]
+    draft = path.with_suffix(".new")
+    draft.write_text("".join(lines), encoding="utf-8")
+    draft.replace(path)

@@ -1,9 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""``stage.py NAME`` runs ``make NAME`` with its output in ``build/log``, shows its progress, and logs its result.
-
-With ``STEADFAST_LOG=failures`` a pass is not logged, so that an everyday test leaves the checkout as it is.
-"""
+"""``stage.py NAME`` runs ``make NAME`` with its output in ``build/log``, shows its progress, and logs its result."""
 
 from __future__ import annotations
 
@@ -86,12 +83,9 @@ def main(stage: str) -> int:
     print(f"{format_duration(seconds):>7}  {stage} {verdict}")
     with open(os.environ["STEADFAST_SUMMARY"], "a", encoding="utf-8") as summary:
         summary.write(f"{verdict} {format_duration(seconds):>7}  {stage}\n")
-    if code or os.environ.get("STEADFAST_LOG") != "failures":
-        # A pass says nothing about the commit if the checkout has changed meanwhile.
-        if commit and (code or find_commit() == commit):
-            add_result(commit, name_variant(stage), verdict, seconds, **details)
-        else:
-            print(f"{stage} is not logged: the checkout was not one commit from its start to its end.")
+    # A pass says nothing about the commit if the checkout has changed meanwhile.
+    if commit and (code or find_commit() == commit):
+        add_result(commit, name_variant(stage), verdict, seconds, **details)
     return code
 
 

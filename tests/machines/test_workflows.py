@@ -99,9 +99,7 @@ def test_the_rotation_runs_a_stage_with_nodes_and_logs_it(runner: Runner) -> Non
     assert json.loads(runner.run("cat /tmp/output").partition("=")[2])
     # Its nodes are of Debian 13, whose keys the runner lacks.
     runner.run_job(workflow, "stage", STAGE="core-heartbeat", STEADFAST_RELEASE="trixie")
-    runner.run("git checkout . && mkdir -p build/stages/a && cp build/log/results.jsonl build/stages/a", "steadfast.ha")
-    runner.run_job(workflow, "log")
-    assert "core-heartbeat" in runner.run("git -C origin.git show")
+    assert "core-heartbeat" in runner.run("cat build/log/results.jsonl", "steadfast.ha")
 
 
 def test_a_scenario_runs_on_an_image(runner: Runner) -> None:

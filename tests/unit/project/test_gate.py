@@ -13,10 +13,9 @@ import pytest
 import tiers
 from changes import list_stages, read_groups
 from gate import Gate
-from results import LOG, Result, add_result, find_commit, read_results, run_git
+from results import LOCAL_LOG, RELEASE_LOG, Result, add_result, find_commit, read_release_results, read_results, run_git
 
 REDIS = "plugins/module_utils/systems/redis_cluster/change/plan.py"
-PART = "molecule/redis_cluster/test_long_list.py::test_tls"
 
 
 def commit(path: str, text: str = "#\n") -> None:
@@ -35,91 +34,51 @@ def log(verdict: str, *tests: str) -> None:
 
 
 def list_open() -> list[str]:
-    gate = Gate(read_results())
-    return [*gate.list_open_stages(), *(failure.test for failure in gate.list_open_failures())]
+    return Gate(read_results()).list_open_stages()
 
 
 @pytest.fixture(autouse=True)
 def released(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     run_git("init", "--quiet")
+    commit(".gitignore", "build\n")
     commit("galaxy.yml", "---\nversion: 3.0.0\n")
-    commit(str(LOG), "")
+    commit(str(RELEASE_LOG), "")
     log("passed", *list_stages())
-    assert tiers.main(["status"]) == 0
+    assert list_open() == []
 
 
 def test_a_release_waits_for_the_lists_of_the_changed_system_and_not_for_the_rotation() -> None:
     commit(REDIS)
     log("passed", *read_groups()["GATE"])
     assert list_open() == ["long-redis_cluster", "long-redis_single_host"]
-    assert tiers.main(["status"]) == 1
+    assert tiers.main(["release"]) == 1
+    assert read_release_results() == []
 
 
-def test_a_late_fix_needs_only_the_stages_of_the_gate_that_it_concerns() -> None:
-    commit(REDIS)
-    log("begun", "release 3.0.0")
-    assert "long-redis_cluster" in list_open()
-    log("passed", *list_open())
-    commit(REDIS)
-    clusters = set(list_open()) - {*read_groups()["CHECK"], *read_groups()["CONTROLLER"]}
-    kinds = ("integration", "example", "rehearsal", "oldest", "newest")
-    assert clusters == {f"{kind}-redis_cluster" for kind in kinds}
-    log("passed", *list_open())
-    commit("docs/tested.md")
-    assert tiers.main(["status"]) == 0
-    log("begun", "release 3.0.0")
-    assert "long-redis_cluster" in list_open()
+def test_each_change_opens_the_stages_of_its_files_again() -> None:
+    for _change in range(2):
+        commit(REDIS)
+        assert {"long-redis_cluster", "example-redis_cluster"} <= set(list_open())
+        assert "example-tomcat" not in list_open()
+        log("passed", *list_open())
+        assert list_open() == []
 
 
-@pytest.mark.parametrize(
-    "test", [PART, "tests/matrix/test_cells.py::test_it[redis_cluster/power/idle]", "matrix-redis_cluster"]
-)
-@pytest.mark.parametrize(
-    ("change", "is_fix"),
-    [(REDIS, True), ("roles/cluster/x.yml", True), ("docs/x.md", False), ("roles/tomcat/x.yml", False), ("", False)],
-)
-def test_a_failure_blocks_until_a_pass_after_a_fix(test: str, change: str, is_fix: bool) -> None:
-    log("failed", test)
-    if change:
-        commit(change)
-    assert test in list_open()
-    log("passed", test)
-    assert (test not in list_open()) == is_fix
-
-
-def test_a_late_fix_repeats_no_long_list_that_had_passed_before_the_gate_began() -> None:
-    commit("LICENSE")
-    log("begun", "release 3.0.0")
-    commit(REDIS)
-    assert "example-redis_cluster" in list_open()
-    assert "long-redis_cluster" not in list_open()
-
-
-def test_a_page_is_no_fix_of_a_long_list() -> None:
-    log("failed", PART)
-    commit("docs/systems/redis_cluster.md")
-    log("passed", PART)
-    assert PART in list_open()
-
-
-def test_a_written_cause_needs_a_pass_and_holds_for_one_failure() -> None:
-    log("failed", PART)
-    with pytest.raises(SystemExit, match="Say why"):
-        tiers.main(["explain", PART, "..."])
-    tiers.main(["explain", PART, "the disk was full"])
-    assert list_open() == [PART]
-    log("passed", PART)
+def test_only_the_newest_result_counts_and_is_kept() -> None:
+    log("failed", "sanity")
+    assert list_open() == ["sanity"]
+    log("passed", "sanity")
     assert list_open() == []
-    log("failed", PART)
-    log("passed", PART)
-    assert list_open() == [PART]
+    assert LOCAL_LOG.read_text().count('"sanity"') == 1
 
 
-def test_a_stage_that_exists_cannot_be_declared_removed() -> None:
-    log("failed", "security")
-    with pytest.raises(SystemExit, match="still exists"):
-        tiers.main(["explain", "--removed", "security", "it is a nuisance"])
+def test_only_a_release_changes_the_log_that_is_committed() -> None:
+    assert run_git("status", "--porcelain") == ""
+    assert tiers.main(["release"]) == 0
+    commit(str(RELEASE_LOG), "")
+    LOCAL_LOG.unlink()
+    assert list_open() == []
 
 
 def test_a_pass_on_an_unknown_commit_does_not_count() -> None:
@@ -127,10 +86,12 @@ def test_a_pass_on_an_unknown_commit_does_not_count() -> None:
     assert list_open() == ["sanity"]
 
 
-def test_the_rotation_begins_with_the_oldest() -> None:
+def test_the_rotation_begins_with_the_oldest_and_its_parts_have_each_stage_once() -> None:
     days = {"selinux": "1", "security": "2"}
-    results = [Result("c", stage, "passed", 1800, days.get(stage, "3")) for stage in list_stages()]
-    assert tiers.choose_oldest(results, 1) == ["selinux", "security"]
+    results = {stage: Result("c", stage, "passed", 1800, days.get(stage, "3")) for stage in list_stages()}
+    parts = tiers.split_rotation(results, 1)
+    assert parts[0] == ["selinux", "security"]
+    assert sorted(stage for part in parts for stage in part) == sorted(read_groups()["ROTATION"])
 
 
 def test_a_new_file_is_listed_with_the_expected_time(capsys: pytest.CaptureFixture[str]) -> None:
@@ -150,17 +111,17 @@ def test_each_part_is_logged_and_the_gate_repeats_only_the_failed_one(project: P
     commit("test_x.py", "import pytest\npytestmark = pytest.mark.logged\ndef test_a(): pass\ndef test_b(): assert 0\n")
     environment = {"PATH": os.environ["PATH"], "PYTHONPATH": str(project / "collection/tools")}
     environment.update(STEADFAST_RESUME="1", STEADFAST_STAGE="long-keepalived", PYTEST_DISABLE_PLUGIN_AUTOLOAD="1")
-    for _run in range(2):
-        assert subprocess.call([sys.executable, "-B", "-m", "pytest", "-p", "pytest_results"], env=environment) == 1
-    parts = [(result.test[-1], result.verdict) for result in read_results() if "::" in result.test]
-    assert parts == [("a", "passed"), ("b", "failed"), ("b", "failed")]
+    command = [sys.executable, "-B", "-m", "pytest", "-p", "pytest_results"]
+    for summary in ("1 failed, 1 passed", "1 failed, 1 skipped"):
+        assert summary in subprocess.run(command, env=environment, capture_output=True, text=True, check=False).stdout
+    parts = {test[-1]: result.verdict for test, result in read_results().items() if "::" in test}
+    assert parts == {"a": "passed", "b": "failed"}
 
 
 @pytest.mark.parametrize(("keeps_going", "summary"), [("", "1 passed, 1 failed"), ("1", "2 passed, 1 failed")])
 def test_stages_run_with_normal_priority_and_a_failure_is_shown_and_logged(
     project: Path, keeps_going: str, summary: str
 ) -> None:
-    commit(".gitignore", "build\n")
     commit(
         "Makefile",
         f"TOOLS = {project}/collection/tools\nPYTHON_ENV = {sys.executable}\ninclude {project}/collection/stages.mk\n"

@@ -10,40 +10,31 @@ from pathlib import Path
 import pytest
 import tested
 import yaml
-from results import Result, read_results
-from tested import Platform, Run
+from results import Result, read_release_results
 
-#: Whatever has failed since, these have run.
-RUNS = tested.list_runs([result for result in read_results() if result.verdict == "passed"])
+RUNS = tested.list_runs(read_release_results())
 
 
-def test_the_page_begins_with_the_last_result_of_each_kind() -> None:
+def test_the_page_has_only_the_results_of_this_version() -> None:
     lines = [
-        ("long-tomcat_mod_jk", "failed", "1.0.0"),
+        ("verbs-tomcat", "passed", "1.0.0"),
         ("long-tomcat_mod_jk", "passed", "1.1.0"),
-        ("matrix-tomcat", "passed", "1.1.0"),
-        ("matrix-tomcat", "failed", "1.2.0"),
+        ("matrix-tomcat", "failed", "1.1.0"),
     ]
-    page = tested.render_page(
-        [Result("c", test, verdict, details={"collection": ours}) for test, verdict, ours in lines]
-    )
-    assert "| Tomcat with mod_jk | never | never | 1.1.0 | never | **failed** | never |" in page.partition("\n## ")[0]
+    results = [Result("c", test, verdict, details={"collection": ours}) for test, verdict, ours in lines]
+    page = tested.render_page(results, "1.1.0")
+    assert "| Tomcat with mod_jk | not run | not run | passed | not run | **failed** | not run |" in page
 
 
-def test_a_run_fills_one_cell_only() -> None:
-    rendered = [Platform("tomcat", version, name) for version, name in (("1", "Debian 12"), ("10", "Debian 12"))]
-    rendered.append(Platform("tomcat", "10", "Rocky 10"))
-    runs = [
-        Run("tomcat", name, version, "2.22.0", "core-tomcat_mod_jk", "1.0.0", "2026-01-01")
-        for name, version in (("Debian 12", "10.1.6"), ("Debian 13", "11.0.2"))
+def test_a_scenario_that_has_passed_names_its_versions() -> None:
+    details = {"collection": "1.0.0", "system": "tomcat", "release": "bookworm", "ansible_core": "2.22.0"}
+    results = [
+        Result("c", "core-tomcat_mod_jk", "passed", details={**details, "version": "10.1.6"}),
+        Result("c", "newest-tomcat_mod_jk", "failed", details={**details, "version": "11.0.2"}),
     ]
-    table = tested.format_tables(runs, rendered, ["2.2", "2.22"]).partition("## Tomcat")[2].partition("\n\n## ")[0]
-    assert table.splitlines()[4:] == [
-        "| Debian 12 | 1 | rendered only | rendered only |",
-        "| Debian 12 | 10 | rendered only | **run** |",
-        "| Debian 13 | 11.0.2 | not tried | **run** |",
-        "| Rocky 10 | 10 | rendered only | rendered only |",
-    ]
+    page = tested.render_page(results, "1.0.0")
+    assert "| Tomcat with mod_jk | 10.1.6 | Debian 12 | 2.22.0 |" in page
+    assert "11.0.2" not in page
 
 
 def test_a_role_names_only_distributions_that_have_run(project: Path) -> None:
@@ -65,7 +56,7 @@ def test_each_system_has_run_on_the_oldest_and_the_newest_ansible() -> None:
         (system, line)
         for system in tested.SYSTEMS
         for line in (oldest, newest)
-        if not any(run.system == system and tested.is_within(run.ansible_core, line) for run in RUNS)
+        if not any(run.system == system and run.ansible_core.startswith(f"{line}.") for run in RUNS)
     ]
     assert missing == [], "run: make gate"
 
@@ -93,9 +84,9 @@ def test_the_oldest_ansible_of_the_tests_is_the_one_that_is_required(project: Pa
         ("tests/estates/test_tomcat.py::test_it", 6),
     ],
 )
-@pytest.mark.parametrize("later", ["explained", "passed", "removed"])
-def test_the_overview_shows_a_failed_part_until_it_has_passed_or_is_gone(part: str, column: int, later: str) -> None:
-    overview = tested.format_overview([Result("c", part, "failed", 1, "1"), Result("c", part, later, 1, "2")])
+@pytest.mark.parametrize("verdict", ["failed", "passed"])
+def test_the_overview_shows_a_failed_part(part: str, column: int, verdict: str) -> None:
+    overview = tested.format_overview([Result("c", part, verdict)])
     rows = [line.strip("| ").split(" | ") for line in overview.splitlines()]
     failed = [(row[0], number) for row in rows for number, cell in enumerate(row) if cell == "**failed**"]
-    assert failed == ([("Tomcat with mod_jk", column)] if later == "explained" else [])
+    assert failed == ([("Tomcat with mod_jk", column)] if verdict == "failed" else [])
