@@ -4,7 +4,7 @@
 
 namespace: steadfast
 name: ha
-version: 3.0.0
+version: 4.0.0
 readme: README.md
 authors:
   - the steadfast.ha authors

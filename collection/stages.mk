@@ -126,10 +126,10 @@ cloud-%: lab ## An Elastic IP, with the command aws and a stand-in for AWS: make
 workload-%: lab ## A worked example with other people's software: make workload-postgresql
 	@$(call in_lab,workload-$*) $(LAB_PYTEST) tests/workloads/test_$*.py
 
-upgrade-%: lab ## Build a system's first example with 2.0.0, and upgrade it while a client watches. Needs a full clone
+upgrade-%: lab ## Build a system's first example with the last release, and upgrade it while a client watches. Needs a full clone
 	@$(call in_lab,upgrade-$*) $(LAB_PYTEST) tests/upgrade --system $*
 
-upgrade-guide: setup ## Search for changes since 2.0.0 that the porting guide does not name
+upgrade-guide: setup ## Search for changes since the last release that the porting guide does not name
 	@$(PYTEST) tests/upgrade/test_porting_guide.py
 
 matrix-sample: ## Two cells of the matrix

@@ -6,7 +6,7 @@ breaking_changes:
   - >-
     elasticsearch - **backups of earlier versions lack all data streams**, and all indices whose name begins with a dot. On version 7, they also lack closed
     indices. Run ``elasticsearch_backup`` now. ``elasticsearch_snapshot_indices`` is now ``["*"]``. Remove ``-.*`` from your own value, and from your snapshot
-    policies.
+    policies. The same holds for the option ``indices`` of the module ``elasticsearch_snapshot``.
   - >-
     elasticsearch - ``elasticsearch_restore_drill`` fails if the snapshot lacks an index or a data stream that existed when it was taken. To test a snapshot
     of a part of your data, name that part in ``elasticsearch_snapshot_indices``.

@@ -29,4 +29,7 @@ bugfixes:
   - examples/site - ``site.yml`` ended with 0 after its own change had ended the service. It now ends with verify. Copy that play into your repository.
 
 security_fixes:
+  - >-
+    heartbeat - ``heartbeat_to_pacemaker`` copied the password of a ``stonith_host`` line into its output, and into a comment of
+    ``pacemaker_from_heartbeat.yml``. If that file is in your repository, remove the comment, and change the password.
   - redis_cluster - ``git add .`` no longer adds a new backup. Check that your repository has no earlier one.

@@ -9,8 +9,8 @@ from pathlib import Path
 
 import pytest
 
-VERSION = "2.0.0"
-COMMIT = "3cdc66be"
+VERSION = "3.0.0"
+COMMIT = "9722c853"
 
 
 @pytest.fixture(scope="session")

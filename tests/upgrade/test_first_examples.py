@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""2.0.0 builds the first example of its own page. Then this version runs on it, while a client watches.
+"""The last release builds the first example of its own page. Then this version runs on it, while a client watches.
 
 The porting guide asks for no change of these inventories, so they get none. The tests of a system share one upgrade,
 and the last one removes the cluster. With ``STEADFAST_KEEP=1`` the machines stay.
@@ -91,13 +91,13 @@ class Upgrade:
 
 
 def read_budget_ms(example: FormerExample) -> int:
-    """Return the budget with which 2.0.0 has tested a planned stop on the serving node of this example."""
+    """Return the budget with which the last release has tested a planned stop on the serving node of this example."""
     matrix = json.loads((example.clone / "tests" / "matrix" / f"{example.system}.json").read_text(encoding="utf-8"))
     return int(matrix["daemon-stop/serving"]["steps"][0]["budget_ms"])
 
 
 def list_probes(example: FormerExample) -> list[dict[str, object]]:
-    """Those that write wait as long as in the drills of 2.0.0."""
+    """Those that write wait as long as in the drills of the last release."""
     addresses = [example.get_address(node) for node in example.nodes]
     if example.system == "redis_cluster":
         keys = {"name": "keys", "kind": "redis", "target": addresses[0], "port": 7000, "timeout_ms": 1000}

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A daemon of 2.0.0 and one of this version are a pair, in network namespaces. Each test plays both directions."""
+"""A daemon of the last release and one of this version are a pair, in network namespaces. Each plays both parts."""
 
 from __future__ import annotations
 
@@ -69,7 +69,7 @@ def pair(request: pytest.FixtureRequest, tmp_path: Path, former_release: Path) -
     cluster = MixedPair(tmp_path, former_release, request.param)
     try:
         cluster.join(*cluster.nodes)
-        assert cluster.n1.status()["version"].startswith("2.0.0")
+        assert cluster.n1.status()["version"].startswith("3.0.0")
         yield cluster
     finally:
         cluster.close()

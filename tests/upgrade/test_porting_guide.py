@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The porting guide names all that users of 2.0.0 can refer to, and that has gone or changed.
+"""The porting guide names all that users of the last release can refer to, and that has gone or changed.
 
 A default that only a template or the code has is not found here.
 """
@@ -61,9 +61,10 @@ def list_plugin_promises(path: Path) -> Iterator[Promise]:
 
 
 def test_each_change_is_named(project: Path, former_release: Path) -> None:
-    entries = load((project / "changelogs/fragments/3.0.0.yml").read_text(encoding="utf-8"))["breaking_changes"]
+    fragments = [load(path.read_text(encoding="utf-8")) for path in project.glob("changelogs/fragments/4.*.yml")]
+    entries = [entry for fragment in fragments for entry in fragment.get("breaking_changes", ())]
     words = [set(re.findall(r"[\w@-]+", entry)) for entry in entries]
     changes = {key for key, _promise in set(list_promises(former_release)) - set(list_promises(project))}
-    assert ("node_info", "wait") in changes
+    assert ("", "elasticsearch_snapshot_indices") in changes
     unnamed = [key for key in changes if not any(set(re.findall(r"[\w@-]+", " ".join(key))) <= each for each in words)]
     assert sorted(unnamed) == []

@@ -6,4 +6,4 @@ from __future__ import annotations
 
 __all__ = ["__version__"]
 
-__version__ = "3.0.0"
+__version__ = "4.0.0"

@@ -18,4 +18,4 @@ Nothing here imports Ansible.
 
 from __future__ import annotations
 
-__version__ = "3.0.0"
+__version__ = "4.0.0"

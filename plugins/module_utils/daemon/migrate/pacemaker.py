@@ -13,6 +13,7 @@ from typing import Any
 from ..config.ha_cf import parse_ha_cf
 from ..config.haresources import HaResources, parse_haresources
 from ..config.model import Failback, Settings
+from ..config.redaction import redact_directive
 from ..config.text import Line, split_lines
 from .conversion import Conversion, LineResult, Verdict
 from .directives import DEFAULT_RULE, NOT_PARSED, RULES
@@ -88,7 +89,7 @@ def _convert_directives(ha_cf_lines: list[Line], settings: Settings) -> Iterator
         if not words or words[0].text.startswith("//"):
             continue
         name = words[0].text
-        text = " ".join(word.text for word in words).partition(" //")[0]
+        text = redact_directive([word.text for word in words]).partition(" //")[0]
         rule = RULES.get(name, DEFAULT_RULE)
         verdict = rule.verdict
         reason = rule.reason

@@ -96,7 +96,7 @@ def test_every_directive_has_a_rule_of_its_own_or_is_a_plugin() -> None:
 
 def test_unconvertible_lines_need_action() -> None:
     results = {result.text: result for result in convert_example("kitchen").lines}
-    for text in ("drbddisk::r0", "custom::one::two", "stonith_host * ssh db1 db2", "watchdog /dev/watchdog"):
+    for text in ("drbddisk::r0", "custom::one::two", "stonith_host * ssh ...", "watchdog /dev/watchdog"):
         assert (results[text].verdict, results[text].needs_action) == (Verdict.DROPPED, True)
     assert results["postgresql"].verdict is Verdict.MAPPED
 
@@ -176,3 +176,12 @@ def test_a_script_in_resource_d_is_not_taken_for_a_unit(tmp_path: Path, capsys: 
     assert "floatip.service" not in output
     assert "nginx.service" in output
     assert "resource.d/floatip is a script" in output.partition("Left to do")[2]
+
+
+@pytest.mark.parametrize(
+    "line", ["stonith_host * external/ipmi b 192.0.2.9 admin hidden", "env TOKEN=hidden", "respawn root /bin/x hidden"]
+)
+def test_no_password_gets_into_the_file_beside_the_inventory(line: str) -> None:
+    conversion = convert_files(f"ucast eth0 192.0.2.2\nnode a b\n{line}\n", "a 192.0.2.9\n")
+    assert conversion.lines[2].text.endswith(" ...")
+    assert "hidden" not in str(conversion)

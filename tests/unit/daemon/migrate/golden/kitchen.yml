@@ -7,7 +7,7 @@
 # Left to do:
 #   ha.cf:11: dropped: serial /dev/ttyS0 -- corosync has no serial links: give the cluster a second network
 #   ha.cf:13: dropped: watchdog /dev/watchdog -- a watchdog belongs to SBD: declare fence_sbd, or diskless SBD, where you want one
-#   ha.cf:14: dropped: stonith_host * ssh db1 db2 -- becomes a fence device, whose parameters have other names: declare it in pacemaker_fence_devices
+#   ha.cf:14: dropped: stonith_host * ssh ... -- becomes a fence device, whose parameters have other names: declare it in pacemaker_fence_devices
 #   ha.cf:19: dropped: respawn root /usr/local/bin/collector -- make it a systemd unit that is enabled on every node, or a clone
 #   haresources:1: dropped: drbddisk::r0 -- needs a promotable clone of ocf:linbit:drbd and constraints, see the guide to the migration
 #   haresources:4: dropped: custom::one::two -- a script with arguments has no counterpart: make it a systemd unit, or write an OCF agent
@@ -25,7 +25,7 @@
 #   ha.cf:11: dropped: serial /dev/ttyS0 -- corosync has no serial links: give the cluster a second network
 #   ha.cf:12: dropped: baud 19200 -- corosync has no serial links
 #   ha.cf:13: dropped: watchdog /dev/watchdog -- a watchdog belongs to SBD: declare fence_sbd, or diskless SBD, where you want one
-#   ha.cf:14: dropped: stonith_host * ssh db1 db2 -- becomes a fence device, whose parameters have other names: declare it in pacemaker_fence_devices
+#   ha.cf:14: dropped: stonith_host * ssh ... -- becomes a fence device, whose parameters have other names: declare it in pacemaker_fence_devices
 #   ha.cf:15: mapped: auto_failback off -- becomes the score with which a group prefers its node, against resource-stickiness
 #   ha.cf:16: mapped: ping_group gateways 192.0.2.1 192.0.2.2 -- becomes a host of the ping resource
 #   ha.cf:17: mapped: ping 192.0.2.3 -- becomes a host of the ping resource

@@ -8,14 +8,13 @@ from .....daemon.config.directives import DIRECTIVES, OWN_DIRECTIVES, Effect
 from .....daemon.config.load import LoadResult
 from .....daemon.config.machine import Machine
 from .....daemon.config.model import Address, Configuration, Method, Resource, Service
+from .....daemon.config.redaction import SHOWN_WORD_COUNTS, redact_directive
 from .....daemon.config.resolve import INIT_D, RESOURCE_D, Kind, find_boot_unit, resolve_service
 from .....daemon.config.text import split_lines
 from .....daemon.config.values import parse_crm
 from ...types import ConversionRow
 
 _SAME = "works as before"
-#: directive -> number of its words that are shown; the others may be passwords
-_SHOWN_WORD_COUNTS = {"stonith_host": 3, "respawn": 3, "failfast": 3, "env": 1}
 
 
 def _list_directives(ha_cf: str) -> list[tuple[int, list[str]]]:
@@ -27,9 +26,7 @@ def describe_conversion(ha_cf: str, loaded: LoadResult, machine: Machine, config
     rows = []
     is_crm_on = ("crm",) in loaded.positions
     for number, words in _list_directives(ha_cf):
-        shown = words[: _SHOWN_WORD_COUNTS.get(words[0])]
-        text = " ".join(shown if shown == words else [*shown, "..."])
-        rows.append(_make_row("ha.cf", number, text, *_convert_directive(words, is_crm_on)))
+        rows.append(_make_row("ha.cf", number, redact_directive(words), *_convert_directive(words, is_crm_on)))
     if loaded.configuration:
         for key in loaded.configuration.keyring.keys:
             number = loaded.positions["key", str(key.id)][1]
@@ -92,7 +89,7 @@ def check_rollback(ha_cf: str, configuration: Configuration, machine: Machine, c
             errors.append(f"{where} ignores haresources with this line. Remove the line")
         elif words[0] in ("respawn", "failfast") and words[2:] and not machine.is_executable(words[2]):
             errors.append(f"{where} needs the program {words[2]}, which is not there. Correct the path")
-        elif words[0] not in _SHOWN_WORD_COUNTS and any(word.startswith("//") for word in words[2:]):
+        elif words[0] not in SHOWN_WORD_COUNTS and any(word.startswith("//") for word in words[2:]):
             errors.append(f"{where} does not take '//' as a comment. Write '#'")
     errors += [
         f"{config_dir}/ha.cf: Linux-HA cannot run the fence agent {device.type}. Use a plugin of cluster-glue"
