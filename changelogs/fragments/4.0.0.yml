@@ -2,11 +2,21 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# CHANGELOG.md sorts each section, capital letters first. So in breaking_changes, only the steps begin with one.
 release_summary: >-
   The defaults are safer. Redis keeps each write that ``WAIT`` has confirmed, a backup of Elasticsearch has the data streams, verify fails without a standby,
-  and new clusters are closed. Before you upgrade from 3.0.0, read the porting guide below.
+  and new clusters are closed. Before you upgrade, read the porting guide below.
+  From 2.0.0, also read that of 3.0.0. ``docs/limits.md`` has the known limits.
 
 breaking_changes:
+  - Step 1 of the upgrade - with your present version, finish each interrupted run, and see that ``SYSTEM_verify`` passes. Back up Redis and Elasticsearch.
+  - Step 2 of the upgrade - install 4.0.0 on all controllers, and follow the entries below. Do not run an earlier version on an upgraded node.
+  - >-
+    Step 3 of the upgrade - take one cluster at a time, back ends first, and keepalived last. Run its main playbook with ``--check --diff``, read the plan, and
+    run it without these options. Do that before you use a verb or a drill.
+  - >-
+    Step 4 of the upgrade - expect these restarts, one node at a time. heartbeat hands over its groups, and restarts; the services of a group restart with each
+    move. Each Tomcat restarts. keepalived, Apache, Redis, Elasticsearch, corosync, Pacemaker and their resources go on.
   - >-
     all roles - verify fails if the cluster would not survive the loss of a node, also if you have stopped or drained the standby, or have named it in
     ``SYSTEM_absent_members``. If a schedule or a play verifies during such work, accept the findings that the error names, such as

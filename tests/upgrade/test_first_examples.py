@@ -31,7 +31,7 @@ DATA_NODES = {"redis_cluster": "db1", "elasticsearch": "es1", "tomcat": "lb1"}
 #: system -> its units -> whether the porting guide says that they restart
 RESTARTS = {
     "heartbeat": {"heartbeat": True},
-    "keepalived": {"keepalived": True, "nginx": False},
+    "keepalived": {"keepalived": False, "nginx": False},
     "redis_cluster": {"steadfast-redis@7000": False, "steadfast-redis@7001": False},
     "tomcat": {"steadfast-tomcat@main": True, "apache2": False},
     "pacemaker": {"corosync": False, "pacemaker": False, "nginx": False},

@@ -72,7 +72,6 @@ def render_page() -> str:
     environment = jinja2.Environment(trim_blocks=True, keep_trailing_newline=True, undefined=jinja2.StrictUndefined)
     return environment.from_string(Path(__file__).with_name("page.md.j2").read_text(encoding="utf-8")).render(
         machines=sorted({record["machine"] for record in everything}),
-        dates=sorted({record["date"] for record in everything}),
         loaded=[
             _describe_load(cell, records[name])
             for name, system in SYSTEMS.items()
@@ -83,13 +82,15 @@ def render_page() -> str:
 
 
 def render_readme() -> str:
-    """Return the README with the present figures in its table."""
+    """Return the README with the present figures."""
     rows = ""
     for system in SYSTEMS.values():
         records = load_records(RECORDS, system.name)
         outages = [format_range(cell, records, has_budget=False) for cell in list_loaded_cells(system)]
         rows += f"| {' | '.join([system.title, *outages])} |\n"
-    return re.sub(re.escape(_SUMMARY_HEAD) + r"(\|.*\n)*", _SUMMARY_HEAD + rows, README.read_text(encoding="utf-8"))
+    text = re.sub(re.escape(_SUMMARY_HEAD) + r"(\|.*\n)*", _SUMMARY_HEAD + rows, README.read_text(encoding="utf-8"))
+    crash_ms = load_records(RECORDS, "redis_cluster")[f"daemon-kill/{SERVING}"]["steps"][0]["outage_ms"]
+    return re.sub(r"(?<=A Redis master that is killed costs )[\d.]+", f"{crash_ms / 1000:.1f}", text)
 
 
 def write_page() -> None:

@@ -77,7 +77,8 @@ def test_what_comes_out_is_a_configuration(name: str) -> None:
 def test_every_line_and_every_resource_has_one_result() -> None:
     results = convert_example("kitchen").lines
     lines = [line for line in (SOURCES["kitchen"] / "ha.cf").read_text().splitlines() if line and line[0] != "#"]
-    assert [result.text for result in results if result.file == "ha.cf"] == lines
+    shown = [line.replace("ssh db1 db2", "ssh ...") for line in lines]
+    assert [result.text for result in results if result.file == "ha.cf"] == shown
     words = (SOURCES["kitchen"] / "haresources").read_text().replace("\\\n", " ").split()
     assert [result.text for result in results if result.file == "haresources"] == [
         w for w in words if w not in ("db1", "db2")
