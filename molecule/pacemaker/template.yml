@@ -45,6 +45,24 @@
       failed_when: "'is running on' not in template_ticket.stdout"
       when: inventory_hostname == ansible_play_hosts[0]
 
+- name: Delete a resource of the template, and bring it back
+  hosts: localhost
+  gather_facts: false
+  vars:
+    template_variables:
+      pacemaker_cib_template: "{{ playbook_dir }}/templates/own-cib.xml.j2"
+  tasks:
+    - name: Run the steps
+      ansible.builtin.include_tasks: ../lab/tasks/step.yml
+      loop_control: {loop_var: step, label: "{{ step.name }}"}
+      loop:
+        - {name: Verify without the variable of the template, playbook: pacemaker_verify}
+        - {name: Delete a resource, at: node1, shell: pcs resource delete report}
+        - {name: Verify without it, playbook: pacemaker_verify, fails: true, prints: "template-resource-missing:report"}
+        - {name: Bring it back, with: "{{ template_variables }}"}
+        - {name: Verify with it, playbook: pacemaker_verify}
+        - {name: Run again, with: "{{ template_variables }}", prints: "node1 : ok=[0-9]+ changed=0 .*node3 : ok=[0-9]+ changed=0 "}
+
 - name: Remove the objects of the template
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars:

@@ -39,8 +39,8 @@
             systemctl daemon-reload
             systemctl is-failed corosync-qdevice
         - name: Run the playbook
-          prints: &warnings "node2: corosync-qdevice.service was stopped by hand.*node2: pcsd.service was stopped by hand"
-        - {name: Verify the cluster, playbook: pacemaker_verify, prints: *warnings}
+          prints: "node2: corosync-qdevice.service was stopped by hand.*node2: pcsd.service was stopped by hand"
+        - {name: Verify the cluster, playbook: pacemaker_verify, fails: true, prints: "stopped by hand[^[]*.high: quorum-device-unusable"}
         - name: Check that both are still stopped, then start them
           at: node2
           shell: if systemctl is-active pcsd corosync-qdevice; then exit 1; fi; systemctl start pcsd corosync-qdevice

@@ -40,6 +40,10 @@ options:
     description: Name of each primitive or fence device that has to run, to its address or an empty string.
     type: dict
     default: {}
+  declared:
+    description: Internal. The limits that the inventory declares, which are no problems.
+    type: dict
+    default: {}
   predicts:
     description: Internal. A C(verb) for this node, and its C(resource). C(crm_simulate) is asked what would happen.
     type: dict
@@ -203,6 +207,11 @@ prediction:
   type: dict
   returned: always
   sample: {errors: [], replica_errors: [], effects: [], has_pause: false, resources: []}
+template_record:
+  description: What the last run has noted of C(pacemaker_cib_template), such as its C(resources). Null without one.
+  type: dict
+  returned: always
+  sample: {format: 1, serial: 1, resources: [report], started: [report], unmanaged: [], locations: []}
 fence_failures:
   description: With O(simulates_failover), each peer that this node could not fence, and why.
   type: dict
@@ -308,6 +317,7 @@ def main() -> None:
             "absent": {"type": "list", "elements": "str", "default": []},
             "tolerates": {"type": "list", "elements": "str", "choices": list(KINDS), "default": []},
             "expected_resources": {"type": "dict", "default": {}},
+            "declared": {"type": "dict", "default": {}},
             "simulates_failover": {"type": "bool", "default": False},
             "predicts": {"type": "dict", "default": {}},
             "wait": {"type": "float", "default": 0},

@@ -58,6 +58,7 @@ def make_bare_state() -> dict[str, Any]:
         "corosync": {**corosync, "file": summarize_file("", "")},
         "units": {service: {"pid": 0, "is_enabled": False} for service in DEFAULT_LAYOUT["services"]},
         "stopped_helpers": {},
+        "template_record": None,
         "sbd": dict.fromkeys(("is_running", "is_enabled", "is_managed", "has_fence_device"), False),
         "fence_failures": {},
         "interfaces": {},

@@ -72,6 +72,12 @@
   ansible.builtin.include_tasks: cib.yml
   when: __cluster_plan.details.pushes_cib
 
+- name: Record the resources of the CIB template, for verify
+  steadfast.ha.node_files:
+    files: "{{ __cluster_files.config.record_files }}"
+  diff: false
+  when: inventory_hostname in __cluster_plan.details.hosts.record
+
 - name: Set up pcsd
   ansible.builtin.include_tasks: pcs.yml
   when: __cluster_plan.details.hosts.pcs | length > 0

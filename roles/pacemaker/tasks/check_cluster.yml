@@ -14,4 +14,5 @@
     cluster_expected:
       tolerates: "{{ __cluster_host.params.tolerates | default([]) }}"
       expected_resources: "{{ __cluster_host.params.expected_resources | default({}) }}"
+      declared: "{{ __cluster_host.params.declared | default({}) }}"
       simulates_failover: true

@@ -114,7 +114,7 @@ def build_state(number: int, text: str, cib: Element) -> Any:
         }
     state["files"] = describe_files(Node(lambda _command: (1, "", ""), "salt"), state, text, cib)
     state["files"].update(key_path="/etc/corosync/authkey", key_digest="key")
-    failover = {"stranded": [], "is_intended": False, "move_bans": {}, "error": ""}
+    failover = {"stranded": [], "limited": [], "is_intended": False, "move_bans": {}, "error": ""}
     state["slow"] = {
         "failover": failover,
         "missing_files": {},
@@ -254,6 +254,9 @@ EXAMPLES: dict[str, Example] = {
     "config-not-loaded": example(on_second=put("corosync/loaded", **{"totem.token": "4000"})),
     "quorum-device-unusable": example(qdevice=DEVICE, on_all=put("corosync", device="")),
     "pcsd-stopped": example(on_second=put("stopped_helpers", pcsd="pcsd.service was stopped by hand")),
+    "template-resource-missing": example(
+        on_all=lambda state: state.update(template_record={"serial": 1, "resources": ["report"], "unmanaged": []})
+    ),
     "sbd-not-running": example(on_second=put("sbd", is_managed=True)),
     "resource-unhealthy": example(on_all=put("resources/web-server", failed=True)),
     "clone-incomplete": example(

@@ -16,13 +16,14 @@ from ...host.network import AddressProbe, Interfaces
 from ...host.start_programs import StartPrograms
 from ...pipeline.rendered_files import RenderedFile
 from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Value
-from .config.cib.types import Configuration, Pairs, Secrets
+from .config.cib.types import Configuration, Location, Pairs, Secrets
 from .config.corosync.parser import Config as ParsedConfig
 from .config.distribution import Distribution, Packages
 from .config.facts import CibFacts, NodeFiles, SlowFacts
 from .config.layout import Layout
 from .config.sbd.types import SbdChange, SbdConfig, SbdState
 from .config.status import CibSummary, Status
+from .config.template_record import TemplateRecord
 
 
 class Qdevice(TypedDict, total=False):
@@ -72,6 +73,16 @@ class VariableParams(CommonParams):
     adopted: bool
 
 
+class Declared(TypedDict, total=False):
+    """What the inventory says about the limits of the cluster. Verify only warns of these."""
+
+    locations: list[Location]
+    #: the primitives that Pacemaker has to leave alone
+    unmanaged: list[str]
+    #: whether ``pacemaker_cib_template`` is set
+    has_template: bool
+
+
 class Params(VariableParams):
     """The checked variables of one host."""
 
@@ -89,6 +100,7 @@ class Params(VariableParams):
     tolerates: list[str]
     #: each primitive and fence device that is not declared as stopped -> the address of its shortcut, or ''
     expected_resources: dict[str, str]
+    declared: Declared
 
 
 class ConfigFile(TypedDict):
@@ -163,6 +175,7 @@ class Expectation(TypedDict):
     #: keys of ``rules.node.KINDS``
     tolerates: list[str]
     wants_fencing: bool
+    declared: Declared
     expected_resources: dict[str, str]
 
 
@@ -193,6 +206,7 @@ class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'r
     files: Optional[NodeFiles]
     slow: Optional[SlowFacts]
     cib: CibSummary
+    template_record: Optional[TemplateRecord]
     corosync: CorosyncState
     sbd: SbdState
     #: by the keys of ``pacemaker_services``
@@ -283,6 +297,8 @@ class Values(TypedDict):
     authkey: str
     hacluster_password: str
     keys: list[SharedKey]
+    #: the newest one of all members
+    template_record: Optional[TemplateRecord]
     #: why the files of this host are set aside, or ''
     reset_reason: str
     #: whether this machine takes the place of a known node without having its files
@@ -332,6 +348,8 @@ class Config(TypedDict):
     #: that of the params, with what corosync.conf decides about the fencing of a pair
     configuration: Configuration
     cib_xml: RenderedFile
+    #: the record of that template with its directory, if this node lacks it or has another one
+    record_files: list[FileEntry]
     #: those of the values that the cluster needs
     keys: list[SharedKey]
     #: whether an adopted cluster runs with these settings already, so that they work

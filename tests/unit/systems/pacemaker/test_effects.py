@@ -322,7 +322,7 @@ def test_a_missing_failover_target_is_an_error_unless_it_is_intended(
 ) -> None:
     cluster = Simulator(2)
     state = cluster.read_state(cluster.machines[0])
-    state["resources"]["app"] = {"nodes": ["db1"], "cloned": False, "managed": True}
+    state["resources"]["app"] = {"nodes": ["db1"], "managed": True}
     assert simulate_failover(programs, state, running_cib)["stranded"] == []
     constraints = running_cib.find("configuration/constraints")
     db2 = running_cib.find("configuration/nodes/node[@id='2']")

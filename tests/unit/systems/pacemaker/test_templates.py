@@ -103,7 +103,7 @@ def test_a_quorum_device_takes_the_place_of_two_node() -> None:
         ({"by_host": {"node2": {"node_name": "node1"}}}, "the name node1 is already used.*pacemaker_node_name"),
         ({"by_host": {"node2": {"addresses": ["10.0.1.11", "10.0.0.12"]}}}, "the address 10.0.1.11 is already used"),
         ({"by_host": {"node2": {"votes": -1}}}, "quorum_votes of node2 .*pacemaker_votes"),
-        ({"by_host": {"node2": {"totem": {"token": 1}}}}, "pacemaker_totem: differs between node1 and node2"),
+        ({"by_host": {"node2": {"totem": {"token": 4000}}}}, "pacemaker_totem: differs between node1 and node2"),
         ({"node_id": 7}, "the nodeid 7 is already used.*pacemaker_node_id"),
         ({"addresses": []}, "node1 has no address.*pacemaker_addresses"),
         ({"count": 1, "addresses": [f"10.0.{n}.1" for n in range(9)]}, "at most 8 links"),

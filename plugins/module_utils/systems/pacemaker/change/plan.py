@@ -42,6 +42,7 @@ class Phase(enum.Enum):
     ROLLING = "rolling"
     MAINTENANCE_OFF = "maintenance_off"
     CIB = "cib"
+    RECORD = "record"
     PCS = "pcs"
 
 
@@ -228,6 +229,8 @@ def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iter
         yield Phase.START, Step(host, "start", "corosync is stopped", clients)
     elif service_changes:
         yield Phase.START, Step(host, "set up the services", shorten_reasons(service_changes), clients)
+    if cluster.configs[host]["record_files"]:
+        yield Phase.RECORD, Step(host, "record the resources of the CIB template", "verify looks for them")
     if validation["pcs_reason"]:
         user = cluster.params[host]["layout"]["user"]
         yield Phase.PCS, Step(host, f"set up pcs, and the password of user {user}", validation["pcs_reason"])

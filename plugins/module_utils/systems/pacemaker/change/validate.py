@@ -341,6 +341,7 @@ def _has_pending_changes(config: Config, validation: Validation) -> bool:
             change["restarts_qdevice"],
             change["removed_nodes"],
             config["in_run_maintenance"],
+            config["record_files"],
             validation["diffs"],
             validation["outdated_keys"],
             validation["agents_differ"],

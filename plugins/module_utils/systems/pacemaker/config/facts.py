@@ -39,8 +39,10 @@ class NodeFiles(TypedDict):
 class Failover(TypedDict):
     """What crm_simulate expects after the loss of a node."""
 
-    #: the resources that no other node would run
+    #: the resources that no other node would run, without those of ``limited``
     stranded: list[str]
+    #: those that no other node would run because the inventory says so
+    limited: list[str]
     #: whether an operator has ruled out every other node
     is_intended: bool
     #: each ban of these resources that a move has left -> its resource

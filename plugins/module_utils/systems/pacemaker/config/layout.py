@@ -64,6 +64,8 @@ LINK_FENCE_AGENT_PATH = f"{FENCE_AGENT_DIR}/fence_steadfast_link"
 START_GUARD_PATH = f"{FENCE_AGENT_DIR}/steadfast-pacemaker-guard"
 REMOTE_KEY_PATH = "/etc/pacemaker/authkey"
 FENCE_XVM_KEY_PATH = "/etc/cluster/fence_xvm.key"
+#: see ``template_record``
+TEMPLATE_RECORD_PATH = "/var/lib/steadfast-pacemaker/template.json"
 #: see start_guard.py of the role
 START_PERMIT_PATH = "/run/steadfast-pacemaker-may-start"
 LAYOUT_OPTION = {

@@ -104,5 +104,5 @@ def list_expected_nodes(state: State) -> list[str]:
 def build_expectation(tolerates: Sequence[str] = ()) -> Expectation:
     """Return what is expected of any cluster: all nodes are online."""
     return Expectation(
-        expected_nodes=[], absent=[], tolerates=list(tolerates), wants_fencing=False, expected_resources={}
+        expected_nodes=[], absent=[], tolerates=list(tolerates), wants_fencing=False, expected_resources={}, declared={}
     )

@@ -15,12 +15,12 @@ from ....pipeline.errors import check_single_line, raise_errors, suggest
 from ....pipeline.inventory.members import check_members
 from ....pipeline.operations.vip_verbs import select_node_secrets
 from ....pipeline.types import HostInput, select_keys
-from ..types import Params, VariableParams
+from ..types import Declared, Params, VariableParams
 from .cib.elements import complete_unit_name, normalize_address, to_xml_value
 from .cib.group_agents import check_group_agents
 from .cib.link_monitors import list_containers, list_vips
-from .cib.schema import parse_boolean
-from .cib.types import Clone, Configuration, Group, Primitive, WebServer
+from .cib.schema import is_unmanaged, parse_boolean
+from .cib.types import Clone, Configuration, Group, Pairs, Primitive, WebServer
 from .former_files import check_former_files
 from .keys import KEY_KINDS, check_key_variables
 from .layout import DEFAULT_LAYOUT, Layout, get_key_path
@@ -28,6 +28,8 @@ from .units import list_declared_units
 
 #: what ``ha_secrets`` can name
 _SECRETS = ("key", "password", "certificate")
+#: the default of ``pacemaker_cib_template``
+_EMPTY_TEMPLATE = "cib.xml.j2"
 #: the variables whose values become lines of corosync.conf
 _COROSYNC_VARIABLES = (
     "cluster_name",
@@ -94,11 +96,16 @@ def parse_params(host_input: HostInput) -> Params:
         "open_ports": _list_open_ports(variables["firewall_openings"]) if opens_ports else None,
         "tolerates": _list_tolerated_findings(configuration),
         "expected_resources": _list_expected_resources(configuration),
+        "declared": Declared(
+            locations=configuration["locations"],
+            unmanaged=_list_unmanaged(configuration),
+            has_template=variables["cib_template"] != _EMPTY_TEMPLATE,
+        ),
     }
 
 
-def _list_expected_resources(configuration: Configuration) -> dict[str, str]:
-    """Return each declared resource that should run -> its VIP, or ''."""
+def _index_meta(configuration: Configuration) -> dict[str, list[Pairs]]:
+    """Return each declared primitive and fence device -> its meta attributes, and those of its group and clone."""
     servers = configuration["web_servers"]
     entries: list[Union[Primitive, Group, Clone, WebServer]] = [
         *configuration["resources"],
@@ -107,12 +114,25 @@ def _list_expected_resources(configuration: Configuration) -> dict[str, str]:
         *configuration["clones"],
         *servers,
     ]
-    roles = {entry["name"]: str((entry.get("meta") or {}).get("target-role")) for entry in entries}
-    stopped = {name for name, role in roles.items() if role.lower() == "stopped"}
+    meta = {entry["name"]: entry.get("meta") or {} for entry in entries}
     names = [entry["name"] for entry in (*configuration["resources"], *configuration["fence_devices"])]
     names += [f"{server['name']}-{part}" for server in servers for part in ("vip", "server")]
+    return {name: [meta.get(owner, {}) for owner in list_containers(configuration, name)] for name in names}
+
+
+def _list_expected_resources(configuration: Configuration) -> dict[str, str]:
+    """Return each declared resource that should run -> its VIP, or ''."""
     addresses = {name: normalize_address(vip["address"]) for name, vip in list_vips(configuration)}
-    return {name: addresses.get(name, "") for name in names if stopped.isdisjoint(list_containers(configuration, name))}
+    return {
+        name: addresses.get(name, "")
+        for name, sets in _index_meta(configuration).items()
+        if all(str(meta.get("target-role")).lower() != "stopped" for meta in sets)
+    }
+
+
+def _list_unmanaged(configuration: Configuration) -> list[str]:
+    defaults = configuration["resource_defaults"]
+    return [name for name, sets in _index_meta(configuration).items() if any(map(is_unmanaged, [*sets, defaults]))]
 
 
 def _check_node_services(configuration: Configuration, modes: Mapping[str, str]) -> Iterator[str]:

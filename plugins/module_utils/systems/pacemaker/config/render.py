@@ -5,7 +5,9 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import math
+import os
 from collections.abc import Iterator
 
 from ....host.files import FileEntry
@@ -40,6 +42,7 @@ from .layout import (
     LINK_AGENT_PATH,
     LINK_FENCE_AGENT_PATH,
     START_GUARD_PATH,
+    TEMPLATE_RECORD_PATH,
     TRUST_PATH,
     get_boot_delay_path,
     get_config_path,
@@ -48,6 +51,7 @@ from .layout import (
 from .packages import choose_packages
 from .sbd.fencing import DISK_DEVICE, WATCHDOG_DEVICE, add_sbd_fencing
 from .sbd.settings import render_sbd
+from .template_record import describe_template
 
 COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
 #: becomes a marked block in the distribution's file: its text, without the header
@@ -110,6 +114,7 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
         sbd_state=state["sbd"],
         configuration=configuration,
         cib_xml=cib_xml,
+        record_files=_list_record_files(host, template),
         keys=select_needed_keys(values["keys"], configuration, template),
         is_proven=params["adopted"] and state["quorate"] and change["action"] in ("none", "write"),
         current_addresses=state["cib"]["addresses"],
@@ -130,6 +135,19 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
         units=host.state["units"],
         in_run_maintenance=host.state["cib"]["in_run_maintenance"],
     )
+
+
+def _list_record_files(host: PacemakerHost, template: CibTemplate) -> list[FileEntry]:
+    """A cluster that has never had a template gets no record. A verb may not see the variables of the user's play."""
+    newest = host.values["template_record"]
+    record = describe_template(template, newest)
+    is_needed = newest or template.list_objects() or host.params["declared"]["has_template"]
+    if not is_needed or host.params["rotates"] or record == host.state["template_record"]:
+        return []
+    return [
+        FileEntry(path=[os.path.dirname(TEMPLATE_RECORD_PATH)], state="directory"),
+        FileEntry(path=[TEMPLATE_RECORD_PATH], content=json.dumps(record, indent=1) + "\n"),
+    ]
 
 
 def _list_agent_files(cib_dir: str) -> list[FileEntry]:

@@ -14,6 +14,7 @@ from ..types import KnownNode, NodeValues, PacemakerCluster, Values
 from .identity import Identity, get_node_name, identify_cluster
 from .keys import choose_keys
 from .nodes import get_own_name
+from .template_record import find_newest
 
 #: variables that must be equal on all hosts
 _SHARED_VARIABLES = (
@@ -36,6 +37,7 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
     keys = choose_keys(cluster, identity)
     # A machine that is set aside joins as a new one.
     stopped = [host for host, state in cluster.states.items() if state["manual_stop"] and host not in identity.resets]
+    records = [state["template_record"] for state in cluster.states.values()]
     present = [node for node in nodes if node["host"] in cluster.params.keys() - stopped]
     return {
         host: Values(
@@ -53,6 +55,7 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
             authkey=authkey,
             hacluster_password=password,
             keys=keys,
+            template_record=find_newest(records),
             reset_reason=identity.resets.get(host, ""),
             is_replacement=host in identity.replacements,
             stays_stopped=host in stopped,

@@ -29,9 +29,10 @@ from ..config.corosync.file import drop_inline_authkey, summarize_file
 from ..config.corosync.parser import parse_cmap
 from ..config.databases import list_promoted
 from ..config.facts import SlowFacts
-from ..config.layout import Layout, get_config_path, get_key_path
+from ..config.layout import TEMPLATE_RECORD_PATH, Layout, get_config_path, get_key_path
 from ..config.nodes import get_own_name, list_awaited_nodes
 from ..config.sbd.types import UNIT as SBD_UNIT
+from ..config.template_record import parse_record
 from ..rules.databases import find_unpromotable
 from ..rules.gate import check_node
 from ..types import CorosyncState, Expectation, State
@@ -158,6 +159,7 @@ def _read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
         "files": None,
         "slow": None,
         "cib": summary,
+        "template_record": parse_record(read_text(TEMPLATE_RECORD_PATH)),
         "corosync": corosync,
         "sbd": sbd,
         "manual_stop": rebuild or manual_stop,

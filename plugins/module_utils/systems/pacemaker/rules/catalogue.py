@@ -10,13 +10,27 @@ from ....catalogue.rules import machines, members, other_owners, standbys, vips
 from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
 from ....catalogue.rules.root_commands import ROOT_COMMAND_UNSAFE
 from ..types import PacemakerRule
-from . import cib, corosync, corosync_errors, databases, exposure, fencing, group_agents, local, membership, sbd, status
+from . import (
+    cib,
+    corosync,
+    corosync_errors,
+    databases,
+    exposure,
+    fencing,
+    group_agents,
+    local,
+    membership,
+    sbd,
+    status,
+    template,
+)
 
 RULES: Sequence[PacemakerRule] = (
     CLIENTS_NOT_SERVED,
     *membership.RULES,
     *status.RULES,
     *local.RULES,
+    *template.RULES,
     *databases.RULES,
     *group_agents.RULES,
     *fencing.RULES,

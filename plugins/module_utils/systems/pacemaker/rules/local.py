@@ -138,10 +138,21 @@ def _find_undeclared_state(state: State) -> Iterator[Finding]:
 
 def find_stranded(state: State) -> Iterator[Finding]:
     """Yield what crm_simulate expects to stay stopped after the loss of this node."""
-    if not state["slow"] or not state["slow"]["failover"]["stranded"]:
+    if not state["slow"]:
         return
     failover = state["slow"]["failover"]
     node = get_own_name(state)
+    if failover["limited"]:
+        yield Finding(
+            "",
+            f"if {node} fails, no other node may run {', '.join(failover['limited'])}",
+            subject=node,
+            is_intended=True,
+            level="medium",
+            remedy="That follows from the inventory: from its members, its locations, or a check with primary_only",
+        )
+    if not failover["stranded"]:
+        return
     remedies = [
         f"A move has left the ban {ban}: run steadfast.ha.pacemaker_clear -e ha_resource={resource}"
         for ban, resource in failover["move_bans"].items()
@@ -153,7 +164,6 @@ def find_stranded(state: State) -> Iterator[Finding]:
         subject=node,
         command="crm_mon --one-shot --include=bans,failcounts",
         is_intended=failover["is_intended"],
-        level="medium" if len(state["nodes"]) == 1 else None,
         remedy=". ".join([*(causes or ["See standby, constraints, capacities and fail counts"]), *remedies]),
     )
 

@@ -36,9 +36,15 @@ class OnEachNode:
         hosts = index_node_hosts(facts)
         for host, state in list_running_states(facts, is_running=not self.is_for_stopped).items():
             is_tolerated = self.kind in state["expectation"]["tolerates"]
+            # Verify reads the part slow, and tolerates only what the inventory declares.
+            is_declared = is_tolerated and state["slow"] is not None
             for finding in self.check(state):
-                is_intended = finding.is_intended or is_tolerated
-                located = replace(finding, host="" if self.is_for_cluster else host, is_intended=is_intended)
+                located = replace(
+                    finding,
+                    host="" if self.is_for_cluster else host,
+                    is_intended=finding.is_intended or is_tolerated,
+                    level="medium" if is_declared else finding.level,
+                )
                 yield _translate(located, hosts)
 
 

@@ -7,8 +7,9 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from typing import Optional
 
-from ....catalogue.finding import Finding
+from ....catalogue.finding import Finding, Level
 from ....catalogue.rule import Rule
 from ..config.cib.elements import MONITOR_ID_PREFIXES
 from ..config.nodes import list_available_nodes, list_expected_nodes, list_resources_on
@@ -145,7 +146,7 @@ def _find_stopped_devices(state: State) -> Iterator[Finding]:
 
 
 def _find_maintenance(state: State) -> Iterator[Finding]:
-    """Verify passes with one node or resource set aside. For the whole cluster that has to be declared."""
+    """Yield what is set aside. Verify passes if the inventory declares that, or if it is a node without resources."""
     if state["maintenance_mode"]:
         is_left_over = state["cib"]["in_run_maintenance"]
         playbook = "pacemaker: a run was interrupted" if is_left_over else "pacemaker_maintenance -e maintenance=false"
@@ -161,6 +162,8 @@ def _find_maintenance(state: State) -> Iterator[Finding]:
             is_intended=True,
             critical_hosts=[name] if list_resources_on(state, name) else (),
         )
+    declared = [*state["expectation"]["declared"].get("unmanaged", ())]
+    declared += state["template_record"]["unmanaged"] if state["template_record"] else []
     for name, resource in state["resources"].items():
         if (
             not resource["managed"]
@@ -168,7 +171,8 @@ def _find_maintenance(state: State) -> Iterator[Finding]:
             and set(in_maintenance).isdisjoint(resource["nodes"])
         ):
             text = f"{name} is unmanaged (is-managed or maintenance), so it is neither restarted nor moved"
-            yield Finding("", text, subject=name, is_intended=True, critical_hosts=resource["nodes"])
+            level: Optional[Level] = "medium" if name in declared else None
+            yield Finding("", text, subject=name, is_intended=True, critical_hosts=resource["nodes"], level=level)
 
 
 def _find_stop_of_all(state: State) -> Iterator[Finding]:

@@ -38,6 +38,7 @@ def describe_footprint(_variables: object, params: Params, config: Optional[Conf
         paths.LINK_FENCE_AGENT_PATH,
         paths.START_GUARD_PATH,
         paths.START_PERMIT_PATH,
+        paths.TEMPLATE_RECORD_PATH,
         params["environment_file"],
     ]
     keys = [key["path"] for key in config["keys"]] if config else []

@@ -8,6 +8,7 @@ Source: "Pacemaker Explained" for 2.1 and 3.0.
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from typing import Optional
 
 PROPERTIES = frozenset(
@@ -91,6 +92,11 @@ def parse_boolean(text: Optional[str]) -> Optional[bool]:
     if word in ("true", "yes", "on", "1", "y"):
         return True
     return False if word in ("false", "no", "off", "0", "n") else None
+
+
+def is_unmanaged(meta: Mapping[str, object]) -> bool:
+    """Return whether these meta attributes tell Pacemaker to leave a resource alone."""
+    return parse_boolean(str(meta.get("is-managed"))) is False or bool(parse_boolean(str(meta.get("maintenance"))))
 
 
 def parse_duration_ms(text: str) -> Optional[float]:
