@@ -76,6 +76,11 @@ def wait_for_log(node: str, text: str) -> None:
     assert text in log
 
 
+def read_journals() -> str:
+    command = f"journalctl --since=-4min --output=short-precise --unit={UNIT} | grep -v -e '  at ' | cut -c8-260"
+    return "\n".join(shell(node, command) for node in TOMCATS)
+
+
 def expect_restart(node: str, before: dict[str, str]) -> None:
     assert poll(lambda: list_restarted(before), bool, 90, 1) == [node]
     wait_for_log(node, "Server startup in")
@@ -162,7 +167,7 @@ def test_verify_passes_under_load_and_no_tomcat_restarts() -> None:
     before = list_processes()
     with run_client(EXAMPLE, *choose_client(EXAMPLE)) as load:
         run_verb(EXAMPLE, "verify")
-    assert (load["lost"], list_restarted(before)) == (0, [])
+    assert (load["lost"], list_restarted(before)) == (0, []), read_journals()
 
 
 def test_after_writes_on_both_sides_none_restarts_and_verify_fails() -> None:
