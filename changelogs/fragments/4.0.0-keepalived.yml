@@ -4,8 +4,9 @@
 
 breaking_changes:
   - >-
-    keepalived - a new entry of ``keepalived_instances`` without ``cloud_address`` has ``arp_check``, so a backup that hears no adverts does not become a second master. A running
-    instance keeps its setting, also if you remove the key, and the plan warns if it is off. Add ``arp_check: true`` to it, or ``arp_check: false``.
+    keepalived - a new entry of ``keepalived_instances`` without ``cloud_address`` has ``arp_check``, so a backup that hears no adverts does not
+    become a second master. A running instance keeps its setting, also if you remove the key, and the plan warns if it is off.
+    Add ``arp_check: true`` to it, or ``arp_check: false``.
     With multicast, the check needs ``keepalived_addresses`` for a member that is down.
   - >-
     keepalived - ``arp_check`` waits only for a holder that answers a ping at the VIP, or whose keepalived still runs this check. Let the members ping

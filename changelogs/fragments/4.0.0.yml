@@ -30,6 +30,10 @@ breaking_changes:
   - >-
     redis_cluster - in AWX, a backup into the directory or the container of the job is refused, because AWX deletes both. Set ``ha_backup`` to a mounted volume.
 
+minor_changes:
+  - all roles - the records on the nodes have a format number. A file of a newer version is refused, and no longer called damaged. See ``docs/stored-files.md``.
+  - redis_cluster - a backup records the checksums of its snapshots, and a restore compares them first.
+
 bugfixes:
   - redis_cluster - a master that was back from a kill or a power loss before the election made its replicas delete writes that ``WAIT`` had confirmed.
   - redis_cluster - a backup replaced the former one, also with empty snapshots.

@@ -24,7 +24,7 @@ from ..plugin_utils.runtime.output import print_warning
 class ActionModule(ActionBase):
     _supports_check_mode = False
 
-    def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> dict[str, bool]:
+    def run(self, tmp: Optional[str] = None, task_vars: Any = None) -> dict[str, object]:
         """Give the file to the account of the connection, which then fetches it. Raises AnsibleError."""
         super().run(tmp, task_vars)
         source = str(self._task.args["src"])
@@ -51,4 +51,4 @@ class ActionModule(ActionBase):
         target.chmod(0o600)
         if secure_hash(str(target), hashlib.sha256) != checksum:
             raise AnsibleActionFail(f"{target} differs from {source}. Check the disk of the controller, and run again")
-        return {"changed": True}
+        return {"changed": True, "name": target.name, "sha256": checksum}

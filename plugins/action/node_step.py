@@ -5,20 +5,22 @@
 from __future__ import annotations
 
 import contextlib
-import json
 from collections.abc import Callable, Mapping
 from typing import ClassVar
 
 from ansible.errors import AnsibleError
 
+from ..module_utils.host.process import HostError
 from ..module_utils.node import scope
 from ..module_utils.node.layout import RECORD
+from ..module_utils.node.stored import parse_record
 from ..module_utils.node.types import State
 from ..module_utils.node.values import compute_values
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.inventory.clusters import ROLES, list_members
 from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.variables.options import Option
+from ..module_utils.programs.stored import NewerFormatError
 from ..module_utils.uninstall.types import Footprint
 from ..plugin_utils.runtime.inventory import open_inventory
 from ..plugin_utils.runtime.node_files import read_node_file
@@ -79,8 +81,8 @@ class ActionModule(StepAction):
         except AnsibleError:
             return {"has_chores": True}  # The role says what is wrong.
         recorded: list[str] = []
-        with contextlib.suppress(ValueError):  # The role of the system reports a damaged record.
-            recorded += json.loads(read_node_file(self, RECORD) or b"{}")
+        with contextlib.suppress(HostError, NewerFormatError):  # The role of the system reports these.
+            recorded += parse_record(read_node_file(self, RECORD))
         return {"has_chores": any(name in scope.CHORES for name in recorded)}
 
     def _find_members(self) -> MemberResult:

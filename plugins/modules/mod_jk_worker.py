@@ -102,6 +102,7 @@ import time
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import suggest
+from ansible_collections.steadfast.ha.plugins.module_utils.programs.stored import NewerFormatError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read import drains, status
 
 INTERVAL_S = 0.2
@@ -151,6 +152,8 @@ def change_workers(module: NodeModule) -> None:
         )
     try:
         drains.record_activation_change(members, params["temporary"])
+    except NewerFormatError as error:
+        module.fail_json(msg=str(error))
     except OSError as error:
         module.fail_json(msg=f"cannot write {drains.TEMPORARY_FILE}: {error}. Run this as root.")
     for member in pending:

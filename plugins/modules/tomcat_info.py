@@ -151,19 +151,19 @@ def main() -> None:
     )
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
-    query = Query(
-        expected=module.params["expected"] or read_record(module.params["record_file"]),
-        absent=[host.lower() for host in module.params["absent"]],
-        service_name=module.params["service_name"],
-        layout=module.params["layout"] or None,
-        discovers=module.params["discovers"],
-        former_units=module.params["former_units"],
-        paths=module.params["paths"],
-        drained=read_drained(module.params["record_file"]),
-        parts=module.params["parts"],
-    )
     salt = module.params["salt"]
     try:
+        query = Query(
+            expected=module.params["expected"] or read_record(module.params["record_file"]),
+            absent=[host.lower() for host in module.params["absent"]],
+            service_name=module.params["service_name"],
+            layout=module.params["layout"] or None,
+            discovers=module.params["discovers"],
+            former_units=module.params["former_units"],
+            paths=module.params["paths"],
+            drained=read_drained(module.params["record_file"]),
+            parts=module.params["parts"],
+        )
         # A Node remembers processes and sockets, so each try gets a new one.
         state = poll(
             lambda: read_state(Node.for_module(module.run_command, salt), query),

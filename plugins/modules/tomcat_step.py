@@ -202,7 +202,10 @@ def main() -> None:
     step = module.params["step"]
     if module.check_mode and step != "validate":
         module.exit_json(skipped=True, msg=f"the step {step} does not run in check mode")
-    STEPS[step](module)
+    try:
+        STEPS[step](module)
+    except OSError as error:
+        module.fail_json(msg=str(error))
 
 
 if __name__ == "__main__":

@@ -113,6 +113,12 @@ def test_a_restore_brings_back_deleted_keys_and_keeps_newer_values(example: User
     assert len(list(first.parent.glob("2*"))) == 2
     assert f"takes {second}" in " ".join(run_verb(example, "restore", ha_backup="backup").split())
     assert not ask(example, "db1", "get deleted")
+    snapshot = min(first.glob("*.rdb"))
+    content = snapshot.read_bytes()
+    snapshot.write_bytes(max(first.glob("*.rdb")).read_bytes())
+    assert "checksum" in run_verb(example, "restore", ha_backup=str(first), fails=True)
+    assert not ask(example, "db1", "get deleted")
+    snapshot.write_bytes(content)
     run_verb(example, "restore", ha_backup=str(first))
     assert [ask(example, "db1", f"get {key}").split()[0] for key in ("deleted", "changed")] == ["old", "new"]
 

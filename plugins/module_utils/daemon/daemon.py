@@ -26,7 +26,7 @@ from .host import realtime
 from .host.clock import wall_s
 from .host.load_average import LoadAverage
 from .host.signals import Signals
-from .host.state import load_memory
+from .host.state import list_newer_files, load_memory
 from .host.watchdog import Watchdog
 from .local_host import Host
 from .protocol import effects as fx
@@ -153,6 +153,8 @@ class Daemon:
             for problem in realtime.enable_realtime(settings.rtprio):
                 self._log.emit(Level.WARNING, "realtime", {"detail": problem})
         self._log.emit(Level.NOTICE, "started", {"version": __version__, "node": self._identity.name})
+        for path in list_newer_files(self._state_directory, os.path.dirname(control_path)):
+            self._log.emit(Level.WARNING, "state-newer", {"path": path})
         self._notifier.send_ready("starting: waiting for peers")
         # initdead counts from here, because no peer could be heard before
         now = self._loop.now()

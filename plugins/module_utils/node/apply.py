@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import errno
-import json
 import os
 import shlex
 import shutil
@@ -17,6 +16,7 @@ from pathlib import Path
 from ..host.process import HostError, Run
 from .layout import MAY_FAIL, RECORD
 from .state_types import Command, PlannedChange, RecordEntry
+from .stored import format_record, parse_record
 
 #: Bytes that are not UTF-8 travel as private characters, so that the operator's comments come back as they were.
 _TO_PRIVATE = {0xDC00 + byte: 0x10FE00 + byte for byte in range(128, 256)}
@@ -71,16 +71,13 @@ def run_commands(run: Run, commands: Iterable[Command]) -> None:
 
 
 def read_record() -> dict[str, RecordEntry]:
-    """Return the record by prerequisite. Raises HostError."""
-    try:
-        return dict(json.loads(read_file(RECORD) or "{}"))
-    except ValueError as error:
-        raise HostError(f"{RECORD} is damaged ({error}). Restore it, or remove it") from None
+    """Return the record by prerequisite. Raises HostError and OSError."""
+    return parse_record(read_file(RECORD))
 
 
 def _write_entry(prerequisite: str, entry: RecordEntry) -> None:
     record = {name: value for name, value in {**read_record(), prerequisite: entry}.items() if value}
-    write_file(RECORD, json.dumps(record, indent=1, sort_keys=True) + "\n" if record else "")
+    write_file(RECORD, format_record(record))
 
 
 def record_begin(change: PlannedChange) -> None:

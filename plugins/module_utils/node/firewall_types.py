@@ -124,3 +124,35 @@ class Probe(TypedDict):
     name: str
     error: str
     remedy: str
+
+
+class _Marks(TypedDict, total=False):
+    #: the systems that it belongs to; an upgraded node may have openings without them
+    systems: list[str]
+    #: whether its ports are closed to other sources even if the file is not exclusive
+    is_closed: bool
+    guard: Guard
+    #: see ``FirewallParams.cluster_names``; missing if it belongs to no single cluster
+    cluster: str
+
+
+class ResolvedOpening(_Marks):
+    """An opening as the tool reads it."""
+
+    name: str
+    protocol: str
+    ports: list[str]
+    #: addresses and networks
+    sources: list[str]
+
+
+class OpeningsFile(TypedDict, total=False):
+    """The file that the tool reads. It is empty before the first run."""
+
+    #: host -> its addresses, so that a member that is down stays admitted
+    hosts: dict[str, list[str]]
+    openings: list[ResolvedOpening]
+    #: see ``FirewallWanted``; true if it is missing
+    is_exclusive: bool
+    #: see ``FirewallWanted``; false if it is missing
+    is_closing_only: bool

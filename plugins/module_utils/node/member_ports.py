@@ -7,15 +7,15 @@ Unless ``node_manage_firewall`` says otherwise, a new cluster has them closed, a
 
 from __future__ import annotations
 
-import json
 from collections.abc import Collection, Iterator
 
 from ..catalogue.exposure import Exposure
 from ..host.packet_filter import Verdict, choose_worst, is_in_ranges, judge_stranger
 from . import layout
-from .firewall_types import Guard
+from .firewall_types import Guard, OpeningsFile, ResolvedOpening
 from .host_firewall import MANAGERS
 from .prerequisites import members, openings
+from .stored import parse_openings
 from .types import Config, NodeCluster, Params, State
 
 _ANY_SOURCE = {4: "0.0.0.0/0", 6: "::/0"}
@@ -119,16 +119,15 @@ def is_opened(port: str, state: State, config: Config) -> bool:
     return not content.get("is_closing_only") and bool(_list_covering(port, content))
 
 
-def _read_planned_openings(state: State, config: Config) -> openings.OpeningsFile:
+def _read_planned_openings(state: State, config: Config) -> OpeningsFile:
     text = state["files"].get(layout.OPENINGS)
     for name in ("firewall", "last"):
         if name in config["changes"]:
             text = config["changes"][name]["files"].get(layout.OPENINGS, text)
-    content: openings.OpeningsFile = json.loads(text or "{}")
-    return content
+    return parse_openings(text)
 
 
-def _list_covering(port: str, content: openings.OpeningsFile) -> list[openings.ResolvedOpening]:
+def _list_covering(port: str, content: OpeningsFile) -> list[ResolvedOpening]:
     protocol, _slash, number = port.partition("/")
     return [
         opening
@@ -137,7 +136,7 @@ def _list_covering(port: str, content: openings.OpeningsFile) -> list[openings.R
     ]
 
 
-def _judge_port(port: str, version: int, content: openings.OpeningsFile, state: State) -> Verdict:
+def _judge_port(port: str, version: int, content: OpeningsFile, state: State) -> Verdict:
     covering = _list_covering(port, content)
     if any(_ANY_SOURCE[version] in opening["sources"] for opening in covering):
         if content.get("is_exclusive", True) or state["host_firewall"]["name"] in MANAGERS:

@@ -28,6 +28,7 @@ from ..host.selinux import has_selinux, read_path_aliases
 from ..trust.commands import PATH
 from . import apply, host_firewall, layout
 from .state_types import Clock, Connection, Disk, Link, Needs, Reading, Selinux
+from .stored import parse_openings
 
 #: has the scripts of a network change that is not confirmed yet
 GUARD_DIR = "/var/lib/steadfast-network"
@@ -160,7 +161,8 @@ def _add_requested(run: Run, state: Reading, names: Mapping[str, Collection[str]
 
 def list_names_without_unit(openings_text: str) -> list[str]:
     """Return the clusters in the file of the openings that no unit is named after. A stopped one has its unit."""
-    names = sorted(set(re.findall(r'"cluster": "([^"]+)"', openings_text)))
+    openings = parse_openings(openings_text).get("openings", ())
+    names = sorted({opening["cluster"] for opening in openings if "cluster" in opening})
     files = [os.path.basename(path) for directory in _UNIT_DIRS for path in glob.glob(f"{directory}/*.service")]
     return [name for name in names if not any(file.startswith((f"{name}.", f"{name}@")) for file in files)]
 

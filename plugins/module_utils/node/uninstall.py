@@ -4,17 +4,18 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Collection, Mapping
 from typing import Optional
 
 from ..uninstall.types import Footprint
 from . import layout
 from .change import Change, get_before, get_recorded
+from .firewall_types import ResolvedOpening
 from .layout import DAEMON_RELOAD
 from .prerequisites import members, openings
 from .prerequisites.table import compute_change
 from .state_types import PlannedChange
+from .stored import format_openings
 from .types import State, Wanted
 
 #: They go when they are empty.
@@ -89,7 +90,7 @@ def _plan_firewall(state: State, system: str, footprint: Footprint, is_last: boo
     content = members.read_openings(state)
     present = content.get("openings", [])
     for_ssh = openings.list_covering(present, state["connection"].get("port", 22))
-    staying: list[openings.ResolvedOpening] = []
+    staying: list[ResolvedOpening] = []
     for opening in present:
         owners = opening.get("systems", [])
         rest = [owner for owner in owners if owner != system]
@@ -101,7 +102,7 @@ def _plan_firewall(state: State, system: str, footprint: Footprint, is_last: boo
         return [Change(change.action, first=change.first, files=change.files, commands=[DAEMON_RELOAD])]
     if staying == present and not (footprint.openings and state["firewall"]):
         return []
-    files = {layout.OPENINGS: json.dumps(content, indent=4, sort_keys=True) + "\n"}
+    files = {layout.OPENINGS: format_openings(content)}
     change = Change("remove its firewall openings", files=files, commands=[[*layout.FIREWALL_COMMAND, "apply"]])
     return [change if members.needs_unit(content) else members.apply_without_unit(change, state)]
 

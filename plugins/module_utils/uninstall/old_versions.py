@@ -7,6 +7,7 @@ from __future__ import annotations
 import os
 
 from ..host.process import HostError
+from ..programs.stored import NewerFormatError
 from . import record
 from .types import Footprint
 
@@ -21,6 +22,8 @@ def check_version(system: str, footprint: Footprint) -> list[str]:
                 f"If you have only lost that directory, run on this node: mkdir -m 700 {record.RECORD_DIR}"
             ]
         entries = record.read_record().systems
+    except NewerFormatError as error:
+        return [str(error)]
     except (HostError, OSError):
         # The step that needs the record reports this. A verb such as drain works without it.
         return []

@@ -7,13 +7,13 @@ from __future__ import annotations
 import dataclasses
 import glob
 import grp
-import json
 import os
 import pwd
 import re
 from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
+from typing import Union
 
 from ..host import network, systemd
 from ..host.accounts import has_account
@@ -23,11 +23,13 @@ from ..host.directories import check_directory, list_foreign
 from ..host.files import read_text, write_atomically
 from ..host.paths import open_regular_file
 from ..host.process import HostError, Run
+from ..programs.stored import format_stored, parse_stored
 from . import packages
 from .types import Footprint
 
 #: Has record.json, and a directory for each system with the files that it may replace. Only root can read it.
 RECORD_DIR = "/var/lib/steadfast-uninstall"
+_FORMAT = 1
 _MARK = b"role steadfast.ha."
 
 
@@ -78,14 +80,19 @@ class Record:
 
 
 def read_record() -> Record:
-    """Return the record; an empty one if there is none. Raises HostError."""
+    """Return the record of this node. Raises HostError and OSError."""
+    return parse_record(read_text(f"{RECORD_DIR}/record.json"))
+
+
+def parse_record(text: Union[str, bytes]) -> Record:
+    """Return the content of record.json; for an empty text, an empty record. Raises HostError and NewerFormatError."""
     try:
-        content = json.loads(read_text(f"{RECORD_DIR}/record.json") or "{}")
+        content = parse_stored(text or "{}", f"{RECORD_DIR}/record.json", _FORMAT)
         for entries in (content.get("systems", {}), content.get("leftovers", {})):
             for name, entry in entries.items():
                 entries[name] = Entry(**{**entry, "footprint": Footprint(**entry["footprint"])})
         record = Record(**content)
-    except (ValueError, TypeError, KeyError) as error:
+    except (ValueError, TypeError, KeyError, AttributeError) as error:
         raise HostError(f"{RECORD_DIR}/record.json is damaged ({error}). Restore it, or remove it") from None
     for entry in record.leftovers.values():
         # The uninstall of 1.0.0 has left it. It claims whole directories, where the operator may have files, too.
@@ -98,7 +105,8 @@ def write_record(record: Record) -> None:
     """Write the record, or remove it if it has no system."""
     if record.systems or record.leftovers:
         os.makedirs(RECORD_DIR, mode=0o700, exist_ok=True)
-        write_atomically(f"{RECORD_DIR}/record.json", json.dumps(dataclasses.asdict(record), indent=1).encode(), 0o600)
+        text = format_stored(dataclasses.asdict(record), _FORMAT, indent=1)
+        write_atomically(f"{RECORD_DIR}/record.json", text.encode(), 0o600)
     else:
         remove_tree(RECORD_DIR)
 

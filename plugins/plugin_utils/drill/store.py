@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import json
 import pickle
 from pathlib import Path
 from typing import Optional
@@ -13,6 +12,10 @@ from ansible import constants
 
 from ...module_utils.drill.engine.state import Machine
 from ...module_utils.drill.engine.types import Progress
+from ...module_utils.pipeline.errors import ValidationError
+from ...module_utils.programs.stored import NewerFormatError, format_stored, parse_stored
+
+_PROGRESS_FORMAT = 1
 
 
 def _get_path() -> Path:
@@ -31,15 +34,18 @@ def save_machine(machine: Machine) -> None:
     _get_path().write_bytes(pickle.dumps(machine))
     if machine.progress and machine.verdicts:
         base = Path(machine.settings.report_dir)
-        (base / "state.json").write_text(json.dumps(machine.progress, indent=2) + "\n", encoding="utf-8")
+        (base / "state.json").write_text(format_stored(machine.progress, _PROGRESS_FORMAT, indent=2), encoding="utf-8")
         (base / "latest").unlink(missing_ok=True)
         (base / "latest").symlink_to(machine.progress["id"])
 
 
 def load_progress(directory: str) -> Optional[Progress]:
-    """Return how far the last game day has come, or None."""
+    """Return how far the last game day has come, or None. Raises ValidationError for a newer file."""
+    path = Path(directory, "state.json")
     try:
-        progress: Progress = json.loads(Path(directory, "state.json").read_text(encoding="utf-8"))
+        progress: Progress = parse_stored(path.read_bytes(), str(path), _PROGRESS_FORMAT)
+    except NewerFormatError as error:
+        raise ValidationError(str(error)) from None
     except (OSError, ValueError):
         return None
     return progress if set(progress) == set(Progress.__annotations__) else None

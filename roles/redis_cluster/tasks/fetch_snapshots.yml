@@ -43,6 +43,7 @@
         src: "{{ __redis_cluster_saved.snapshots[item] }}"
         dest: "{{ __cluster_plan.details.draft }}/{{ inventory_hostname }}-{{ item }}.rdb"
       loop: "{{ __redis_cluster_saved.snapshots | list }}"
+      register: __redis_cluster_fetched
   always:
     - name: Remove the temporary copies
       steadfast.ha.node_files:
@@ -54,9 +55,11 @@
   steadfast.ha.on_controller:
     module: ansible.builtin.copy
     arguments:
-      content: "{{ __cluster_plan.details['index'] | to_nice_json }}\n"
+      content: "{{ __cluster_plan.details['index'] | combine({'sha256': __redis_cluster_files | items2dict('name', 'sha256')}) | to_nice_json }}\n"
       dest: "{{ __cluster_plan.details.draft }}/shards.json"
       mode: "0600"
+  vars:
+    __redis_cluster_files: "{{ __cluster_plan.details.snapshots | map('extract', hostvars, ['__redis_cluster_fetched', 'results']) | flatten }}"
   run_once: true
 
 - name: Give the complete backup its name

@@ -7,5 +7,5 @@
   steadfast.ha.node_files:
     files:
       - {path: "{{ tomcat_record_file | dirname }}", state: directory}
-      - {path: "{{ tomcat_record_file }}", content: "{{ __tomcat_config.expected | to_nice_json | b64encode }}", is_base64: true, mode: "0600"}
+      - {path: "{{ tomcat_record_file }}", content: "{{ __tomcat_config.record_text | b64encode }}", is_base64: true, mode: "0600"}
   diff: false

@@ -11,11 +11,12 @@ from __future__ import annotations
 
 import contextlib
 import hashlib
-import json
 import os
 import time
 from dataclasses import asdict, dataclass
+from typing import Any
 
+from ...programs.stored import NewerFormatError, format_stored, parse_stored
 from ..config.model import Service
 from ..protocol.persistent_state import PersistentState
 
@@ -25,6 +26,7 @@ _MAX_GENERATION = 1 << 62
 MEMORY = "memory.json"
 #: In the runtime directory, which a reboot empties: the services that the daemon has started and not stopped.
 SERVICES = "services.json"
+_FORMATS = {MEMORY: 1, SERVICES: 1}
 
 
 def load_or_create_uuid(directory: str, source: str, node_name: str, random_uuid: bytes) -> tuple[bytes, str | None]:
@@ -82,15 +84,14 @@ def advance_generation(directory: str, method: str, wall_s: int, fallback_step: 
 
 
 def load_memory(directory: str, initdead_ms: int) -> PersistentState:
-    """Load the state that an earlier daemon has saved. It is empty if the file is missing or damaged.
+    """Load the state that an earlier daemon has saved. It is empty if the file is missing, damaged or newer.
 
     A peer that starts alone takes no group for ``initdead_ms``. If the file is older, a peer that is saved as
     stopped may be active again.
     """
     try:
-        with open(os.path.join(directory, MEMORY), encoding="utf-8") as stream:
-            saved = json.load(stream)
-            is_recent = -1 <= time.time() - os.fstat(stream.fileno()).st_mtime < initdead_ms / 1000
+        saved = _read_saved(directory, MEMORY)
+        is_recent = -1 <= time.time() - os.path.getmtime(os.path.join(directory, MEMORY)) < initdead_ms / 1000
         return PersistentState(
             macs={str(peer): frozenset(map(str, macs)) for peer, macs in saved["macs"].items()},
             sources={str(peer): frozenset(map(str, ips)) for peer, ips in saved["sources"].items()},
@@ -106,9 +107,9 @@ def load_memory(directory: str, initdead_ms: int) -> PersistentState:
 
 def save_memory(directory: str, memory: PersistentState) -> None:
     """Save the state for the next daemon. Errors are ignored: it then knows its peers only when it hears them."""
-    text = json.dumps(asdict(memory), default=sorted, sort_keys=True)
+    text = format_stored(asdict(memory), _FORMATS[MEMORY], sort_keys=True)
     with contextlib.suppress(OSError):
-        _write_atomically(os.path.join(directory, MEMORY), f"{text}\n".encode())
+        _write_atomically(os.path.join(directory, MEMORY), text.encode())
 
 
 @dataclass(frozen=True)
@@ -122,11 +123,12 @@ class SavedServices:
 def load_services(directory: str) -> SavedServices:
     """Return the services that an earlier daemon has left running since the last boot; empty if unknown."""
     try:
-        with open(os.path.join(directory, SERVICES), encoding="utf-8") as stream:
-            rows, addresses = json.load(stream)
+        saved = _read_saved(directory, SERVICES)
+        # Without a format number, the file is a list.
+        rows, addresses = saved if isinstance(saved, list) else (saved["services"], saved["addresses"])
         services = tuple(Service(str(name), tuple(map(str, arguments)), str(text)) for name, arguments, text in rows)
         return SavedServices(services, tuple(map(str, addresses)))
-    except (OSError, ValueError, TypeError):
+    except (OSError, ValueError, TypeError, KeyError):
         return SavedServices()
 
 
@@ -140,8 +142,29 @@ def save_services(directory: str, saved: SavedServices) -> None:
         # The arguments of a service may have a password.
         descriptor = os.open(f"{path}.new", os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_CLOEXEC, 0o600)
         with open(descriptor, "w", encoding="utf-8") as stream:
-            json.dump(([(item.name, item.arguments, item.text) for item in saved.services], saved.addresses), stream)
+            rows = [(item.name, item.arguments, item.text) for item in saved.services]
+            stream.write(format_stored({"services": rows, "addresses": saved.addresses}, _FORMATS[SERVICES]))
         os.replace(f"{path}.new", path)
+
+
+def list_newer_files(state_directory: str, runtime_directory: str) -> list[str]:
+    """Return the paths of the saved files that a newer version has written. The daemon starts without them."""
+    paths = []
+    for directory, name in ((state_directory, MEMORY), (runtime_directory, SERVICES)):
+        try:
+            _read_saved(directory, name)
+        except NewerFormatError:
+            paths.append(os.path.join(directory, name))
+        except (OSError, ValueError):
+            continue
+    return paths
+
+
+def _read_saved(directory: str, name: str) -> Any:
+    """Return the content of MEMORY or SERVICES. Raises OSError and ValueError."""
+    path = os.path.join(directory, name)
+    with open(path, "rb") as stream:
+        return parse_stored(stream.read(), path, _FORMATS[name])
 
 
 def _write_atomically(path: str, data: bytes, mode: int = 0o600) -> None:

@@ -232,6 +232,7 @@ CATALOGUE: dict[str, str] = {
     "ping-error": "{target}: {detail}",
     "announce-error": "announcements on {device} fail: {detail}",
     "state-file": "{detail}",
+    "state-newer": "a newer version has written {path}. This node starts without that file, and remembers nothing",
     "state-new": "no saved state in {directory}: this is a new installation. The time is {clock} UTC; if that is"
     " wrong, peers need a little longer to accept this node",
     "realtime": "{detail}",

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import dataclasses
-import json
 from collections.abc import Mapping, Sequence
 
 from ...catalogue.finding import Finding
@@ -13,7 +12,7 @@ from ...host.packet_filter import is_in_ranges
 from ...pipeline.errors import ValidationError, shorten_reasons
 from ..blocks import append_block, remove_block
 from ..change import Change, check_running, get_before, list_packages
-from ..firewall_types import FirewallWanted, Guard
+from ..firewall_types import FirewallWanted, Guard, OpeningsFile, ResolvedOpening
 from ..gates import REMOVES_NAMES, REMOVES_OPENINGS
 from ..host_firewall import MANAGERS
 from ..layout import (
@@ -33,6 +32,7 @@ from ..layout import (
     MAY_FAIL,
     OPENINGS,
 )
+from ..stored import format_openings, parse_openings
 from ..types import HostnameWanted, HostsWanted, Params, SshWanted, State
 from . import hosts, openings, trust
 
@@ -127,7 +127,7 @@ def plan_firewall(wanted: FirewallWanted, state: State, is_last: bool = False) -
         "close the firewall for former members, at the end" if is_last else _describe_action(wanted, state),
         [f"{name} is no longer asked for" for name in dropped] + find_firewall_drift(state),
         clients="; ".join(effects) or "nothing",
-        files={**wanted["files"], OPENINGS: json.dumps(content, indent=4, sort_keys=True) + "\n"},
+        files={**wanted["files"], OPENINGS: format_openings(content)},
         risks=risks,
     )
     if needs_unit(content):
@@ -136,7 +136,7 @@ def plan_firewall(wanted: FirewallWanted, state: State, is_last: bool = False) -
     return apply_without_unit(change, state)
 
 
-def needs_unit(content: openings.OpeningsFile) -> bool:
+def needs_unit(content: OpeningsFile) -> bool:
     """Return whether a unit has to load rules at boot. firewalld and ufw store theirs."""
     return content.get("is_exclusive", True) or bool(openings.list_closed(content))
 
@@ -159,7 +159,7 @@ def _describe_action(wanted: FirewallWanted, state: State) -> str:
     return f"open ports in {state['host_firewall']['name'] or 'the firewall'}"
 
 
-def _build_content(wanted: FirewallWanted, state: State, is_last: bool) -> openings.OpeningsFile:
+def _build_content(wanted: FirewallWanted, state: State, is_last: bool) -> OpeningsFile:
     """Return the openings of this play and of the host's other systems. Raises ValidationError."""
     present = read_openings(state)
     cluster_names = wanted.get("cluster_names", {})
@@ -186,7 +186,7 @@ def _build_content(wanted: FirewallWanted, state: State, is_last: bool) -> openi
         if opening not in earlier["openings"] and not _is_of_former_service(opening, state)
     ]
     merged = sorted([*others, *current], key=lambda opening: (opening["name"], opening.get("cluster", "")))
-    content = openings.OpeningsFile(openings=merged, is_exclusive=wanted["is_exclusive"])
+    content = OpeningsFile(openings=merged, is_exclusive=wanted["is_exclusive"])
     if wanted["is_closing_only"]:
         # Other openings would have no effect, and the play of each other system would change the file.
         content["is_closing_only"] = True
@@ -198,15 +198,15 @@ def _build_content(wanted: FirewallWanted, state: State, is_last: bool) -> openi
     return content
 
 
-def _is_of_former_service(opening: openings.ResolvedOpening, state: State) -> bool:
+def _is_of_former_service(opening: ResolvedOpening, state: State) -> bool:
     """Return whether an opening is left from another ``SYSTEM_service_name``. The clusters at a qnetd have no unit."""
     return "pacemaker" not in opening["systems"] and opening["cluster"] in state.get("names_without_unit", ())
 
 
 def _add_guards(
-    current: Sequence[openings.ResolvedOpening],
+    current: Sequence[ResolvedOpening],
     guards: Mapping[str, Guard],
-    earlier: openings.OpeningsFile,
+    earlier: OpeningsFile,
     listening_ports: Sequence[int],
 ) -> None:
     """A daemon that runs may have another user until the play has restarted it. Its guard comes at the end."""
@@ -222,7 +222,7 @@ def _add_guards(
             opening["guard"] = guard
 
 
-def _check_connection(content: openings.OpeningsFile, state: State) -> None:
+def _check_connection(content: OpeningsFile, state: State) -> None:
     """Raise ValidationError if the openings would shut Ansible out."""
     connection = state["connection"]
     if not connection or not openings.list_covering(openings.list_closed(content), connection["port"]):
@@ -235,8 +235,8 @@ def _check_connection(content: openings.OpeningsFile, state: State) -> None:
 
 
 def _resolve_own_openings(
-    wanted: FirewallWanted, addresses: Mapping[str, list[str]], earlier: openings.OpeningsFile
-) -> list[openings.ResolvedOpening]:
+    wanted: FirewallWanted, addresses: Mapping[str, list[str]], earlier: OpeningsFile
+) -> list[ResolvedOpening]:
     """Return the openings of this play, and what has to stay of the ``earlier`` ones. Raises ValidationError."""
     declared = wanted["openings"]
     try:
@@ -252,10 +252,9 @@ def _resolve_own_openings(
     return [{**opening, "systems": wanted["owners"].get(opening["name"], [])} for opening in resolved]
 
 
-def read_openings(state: State) -> openings.OpeningsFile:
+def read_openings(state: State) -> OpeningsFile:
     """Return the openings of the last run."""
-    content: openings.OpeningsFile = json.loads(state["files"].get(OPENINGS) or "{}")
-    return content
+    return parse_openings(state["files"].get(OPENINGS))
 
 
 def _is_exclusive(state: State) -> bool:

@@ -7,46 +7,13 @@ from __future__ import annotations
 import ipaddress
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from typing import TypedDict
 
 from ...pipeline.errors import ValidationError
-from ..firewall_types import Guard, Opening
+from ..firewall_types import Opening, OpeningsFile, ResolvedOpening
 
 #: The tool puts names into comments of nftables, between double quotes.
 _NAME = re.compile(r"[A-Za-z0-9 ._-]{1,64}")
 _PORT = re.compile(r"[0-9]{1,5}(-[0-9]{1,5})?")
-
-
-class _Marks(TypedDict, total=False):
-    #: the systems that it belongs to; an upgraded node may have openings without them
-    systems: list[str]
-    #: whether its ports are closed to other sources even if the file is not exclusive
-    is_closed: bool
-    guard: Guard
-    #: see ``FirewallParams.cluster_names``; missing if it belongs to no single cluster
-    cluster: str
-
-
-class ResolvedOpening(_Marks):
-    """An opening as the tool reads it."""
-
-    name: str
-    protocol: str
-    ports: list[str]
-    #: addresses and networks
-    sources: list[str]
-
-
-class OpeningsFile(TypedDict, total=False):
-    """The file that the tool reads. It is empty before the first run."""
-
-    #: host -> its addresses, so that a member that is down stays admitted
-    hosts: dict[str, list[str]]
-    openings: list[ResolvedOpening]
-    #: see ``FirewallWanted``; true if it is missing
-    is_exclusive: bool
-    #: see ``FirewallWanted``; false if it is missing
-    is_closing_only: bool
 
 
 def list_closed(content: OpeningsFile) -> list[ResolvedOpening]:

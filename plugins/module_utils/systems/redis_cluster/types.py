@@ -75,6 +75,8 @@ class StoredBackup(TypedDict):
     hosts: list[str]
     #: the paths of its snapshots
     files: list[str]
+    #: path of a snapshot -> the SHA-256 that the backup has recorded
+    checksums: dict[str, str]
     #: why it cannot be restored
     errors: list[str]
 

@@ -57,6 +57,10 @@ class KnownTomcat(TypedDict):
     port: int
 
 
+#: of the file that has ``Expected``
+RECORD_FORMAT = 1
+
+
 class Expected(TypedDict):
     """What a node has to serve. Each complete run records it on the node. It has no secrets."""
 
@@ -182,6 +186,8 @@ class Config(TypedDict):
     tomcat: Optional[TomcatConfig]
     balancer: Optional[BalancerConfig]
     expected: Expected
+    #: the same as the text of ``record_file``
+    record_text: str
     record_file: str
 
 

@@ -4,13 +4,11 @@
 
 from __future__ import annotations
 
-import json
 import os
 import time
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
-from typing import TypedDict
 
 from ....host import systemd
 from ....host.copies import copy_file, copy_tree
@@ -30,6 +28,7 @@ from ..config.service import EXTRACTED_CA, PACKAGE_HOME, ROLE_MARK, Service
 from ..read import by_hand, state
 from ..read.identity import read_identities
 from ..read.local import Node, locate_node, read_version
+from ..read.previous import Locations, Previous, format_previous, locate_previous, read_previous
 from ..rules.node import check_joined
 from ..types import Config
 from . import disk, install, keystore, pkcs12
@@ -37,12 +36,6 @@ from . import disk, install, keystore, pkcs12
 _TEST_HEAP_MIB = 512
 _STOP_TIMEOUT_S = 300
 _VENDOR_FILES = ("jvm.options", "log4j2.properties")
-
-
-class _Locations(TypedDict):
-    home: str
-    config_dir: str
-    data_dir: list[str]
 
 
 def list_desired_files(config: Config) -> dict[str, str]:
@@ -191,16 +184,20 @@ def back_up_and_stop(node: Node) -> None:
         if not list_running(node.run, [former_unit]):
             former_unit = process["unit"]
             record_predecessors(node.run, "elasticsearch", [former_unit])
-    if node.settings and read_version(node.home) and not os.path.exists(f"{backup}/node.json"):
+    if node.settings and read_version(node.home) and not os.path.exists(locate_previous(node.service)):
         set_owner(disk.make_empty_dir(backup), mode=0o700)
         existing_paths = list(filter(os.path.exists, _list_managed_paths(node.service, node.config_dir)))
         for path in existing_paths:
             copy_file(path, f"{backup}/{os.path.basename(path)}")
         copy_tree(f"{node.home}/plugins", f"{backup}/plugins")
-        locations = {"home": node.home, "config_dir": node.config_dir, "data_dir": node.data_dirs, "unit": former_unit}
-        _write_file(
-            node.service, f"{backup}/node.json", json.dumps({**locations, "version": read_version(node.home)}).encode()
+        previous = Previous(
+            home=node.home,
+            config_dir=node.config_dir,
+            data_dir=node.data_dirs,
+            unit=former_unit,
+            version=read_version(node.home),
         )
+        _write_file(node.service, locate_previous(node.service), format_previous(previous).encode())
         if ROLE_MARK not in node.unit_text:
             for path in existing_paths:
                 copy_file(path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
@@ -250,7 +247,7 @@ def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) ->
 
 
 def _replace_files(
-    node: Node, target: _Locations, files: Mapping[str, bytes], source_dir: str, data_dirs: list[str]
+    node: Node, target: Locations, files: Mapping[str, bytes], source_dir: str, data_dirs: list[str]
 ) -> None:
     """Give a stopped node these files and the plugins of ``source_dir``, and move its data to ``target``."""
     _set_permissions(node.service, target["config_dir"])
@@ -274,7 +271,7 @@ def _replace_files(
 def restore_files(node: Node, wait_s: float) -> str:
     """Start the node with its previous files. Returns a sentence for the operator."""
     backup = node.service.backup_dir
-    previous = json.loads(read_text(f"{backup}/node.json") or "{}")
+    previous = read_previous(node.service)
     if not previous:
         return "It has no previous files"
     versions = {identity["version"] for identity in read_identities(node.data_dirs).values()} - {
@@ -285,7 +282,7 @@ def restore_files(node: Node, wait_s: float) -> str:
     if is_replaced or (versions and read_version(node.home) != previous["version"]):
         return f"It keeps the new files: it is upgraded already, and cannot go back to {previous['version']}"
     is_stopped_by_hand = bool(node.describe_manual_stop())
-    former_unit = previous.get("unit", node.service.unit_name)
+    former_unit = previous["unit"]
     if not is_stopped_by_hand and node.unit.get("LoadState") != "not-found":
         node.stop()
     if former_unit != node.service.unit_name:

@@ -4,11 +4,11 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping
 from typing import TypedDict, Union
 
 from ....pipeline.errors import ValidationError
+from ....programs.stored import NewerFormatError, parse_stored
 
 FORMAT = 1
 #: the user whose first password comes from this setting of the keystore
@@ -75,12 +75,13 @@ def parse_secrets(text: str, path: str) -> Secrets:
     if not text:
         return empty
     try:
-        secrets: Secrets = json.loads(text)
-        if secrets["format"] > FORMAT:
-            raise ValidationError(f"a newer version of the collection has written {path}. Update the collection")
+        secrets: Secrets = parse_stored(text, path, FORMAT)
+        secrets["format"] = FORMAT
         if secrets.keys() >= empty.keys():
             return secrets
-    except (json.JSONDecodeError, KeyError, TypeError):
+    except NewerFormatError as error:
+        raise ValidationError(str(error)) from None
+    except (ValueError, TypeError):
         pass
     raise ValidationError(f"{path} is damaged. If another member has this file, remove it here, and run the role")
 

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import contextlib
 import glob
-import json
 import os
 import re
 import shlex
@@ -32,6 +31,7 @@ from ..types import Settings
 from .api import ApiError, Client, Credentials, Unreachable, Untrusted
 from .found import Server, find_servers
 from .identity import read_identities
+from .previous import read_previous
 
 #: where the auto-configuration of the server puts that CA
 _AUTO_CONFIGURED_CA = "certs/http_ca.crt"
@@ -248,9 +248,8 @@ def locate_node(node: Node, config_dir: str = "") -> Node:
             others = [server for server in others if (server.unit, server.config_dir, server.account.name) == wanted]
         chosen = [server for server in others if server.pid and not server.unit] or chosen or others
     is_stopped = not any(server.pid for server in chosen)
-    if is_stopped and not service.check_directories() and (text := read_text(f"{service.backup_dir}/node.json")):
+    if is_stopped and not service.check_directories() and (previous := read_previous(service)):
         # The role has stopped it, and no unit says where it is.
-        previous = json.loads(text)
         chosen = [Server(service.unit_name, previous["home"], previous["config_dir"])]
     if not config_dir:
         # Of several nodes, any that runs can say how the cluster is.

@@ -4,10 +4,11 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable, Iterator
 
-from ....uninstall.record import RECORD_DIR, get_copy_path
+from ....host.process import HostError
+from ....programs.stored import NewerFormatError
+from ....uninstall.record import RECORD_DIR, get_copy_path, parse_record
 from . import layout as paths
 from .cib.elements import CLOUD_ID_PREFIX, MONITOR_ID_PREFIXES
 from .corosync.changes import compare_keys
@@ -17,13 +18,13 @@ from .corosync.file import summarize_file
 def check_former_files(layout: paths.Layout, read_node_file: Callable[[str], bytes]) -> Iterator[str]:
     """Yield why an adopted cluster could not go on with its former files. It is not stopped for them."""
     try:
-        recorded = json.loads(read_node_file(f"{RECORD_DIR}/record.json"))["systems"]["pacemaker"]["footprint"]
-    except (ValueError, KeyError):
-        return
+        recorded = parse_record(read_node_file(f"{RECORD_DIR}/record.json")).systems["pacemaker"].footprint
+    except (HostError, NewerFormatError, KeyError):
+        return  # The uninstall on the node reports a record that cannot be read.
     # The uninstall follows the record, and not the variables. Only the footprint of an adoption has these.
-    if not recorded.get("foreign_secrets"):
+    if not recorded.foreign_secrets:
         return
-    if recorded["units"]:
+    if recorded.units:
         yield "this cluster was adopted, and then changed without pacemaker_adopted. An uninstall would end it"
     path = paths.get_config_path(layout)
     copy = get_copy_path("pacemaker", path)

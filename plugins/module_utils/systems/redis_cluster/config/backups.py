@@ -3,17 +3,18 @@
 """Finds the backups in a directory of the controller.
 
 A backup is a directory with shards.json, and with the snapshots that this file names. It gets its dated name when it
-is complete. A shards.json without a format number is from 2.0.0 or 3.0.0, which wrote into ``ha_backup`` itself.
+is complete. A shards.json without a format number is from 2.0.0 or 3.0.0, which wrote into ``ha_backup`` itself,
+and recorded no checksums.
 """
 
 from __future__ import annotations
 
-import json
 from collections.abc import Callable
 from pathlib import Path
 
 from ....pipeline.errors import ValidationError
 from ....pipeline.variables.controller import check_readable
+from ....programs.stored import NewerFormatError, parse_stored
 from ..types import StoredBackup
 
 FORMAT = 1
@@ -44,18 +45,20 @@ def list_backups(location: str, read_file: Callable[[str], bytes]) -> list[Store
 
 def _read_backup(index: Path, read_file: Callable[[str], bytes]) -> StoredBackup:
     name = index.parent if index.parent.match(_DATED_NAME) else index
-    backup = StoredBackup(name=str(name), hosts=[], files=[], errors=[])
+    backup = StoredBackup(name=str(name), hosts=[], files=[], checksums={}, errors=[])
     try:
-        content = json.loads(read_file(str(index)))
-        if content.get("format", FORMAT) > FORMAT:
-            backup["errors"].append(f"ha_backup: a newer version of steadfast.ha has written {index}. Use that version")
-            return backup
+        content = parse_stored(read_file(str(index)), str(index), FORMAT)
         masters = [shard["master"].rpartition(":") for shard in content["shards"]]
+        checksums = {f"{index.parent}/{file}": str(sha256) for file, sha256 in content.get("sha256", {}).items()}
+    except NewerFormatError as error:
+        backup["errors"].append(f"ha_backup: {error}")
+        return backup
     except (ValidationError, OSError, ValueError, KeyError, TypeError, AttributeError):
         backup["errors"].append(f"ha_backup: cannot read {index}. {_ADVICE}")
         return backup
     backup["hosts"] = sorted({host for host, _colon, _port in masters})
     backup["files"] = [f"{index.parent}/{host}-{port}.rdb" for host, _colon, port in masters]
+    backup["checksums"] = {path: checksums[path] for path in backup["files"] if path in checksums}
     backup["errors"] = [
         f"ha_backup: {path} is missing. {_ADVICE}" for path in backup["files"] if not Path(path).is_file()
     ]

@@ -28,6 +28,7 @@ from dataclasses import asdict, dataclass, field
 from pathlib import Path
 
 RECORD = "guard.json"
+FORMAT = 1
 #: An empty file that is there from a clean stop until the next start. To delete it needs no free space.
 CLEAN_STOP = "stopped-cleanly"
 COPIES = "before-start"
@@ -48,12 +49,15 @@ class Record:
     address: str = ""
     #: name -> bytes, for the files of the AOF
     aof_sizes: dict[str, int] = field(default_factory=dict)
+    format: int = FORMAT
 
 
 def find_refusal(data_dir: str) -> str:
     """Return why an instance must not start without a comparison of keys, or ''."""
     record = _read_record(Path(data_dir))
     directory = Path(data_dir).name
+    if record.format > FORMAT:
+        return f"a newer version of steadfast.ha has written its {RECORD}, so this guard cannot judge its data"
     if record.directory not in ("", directory):
         return f"its data is that of the instance {record.directory}, and a replica would copy the wrong keys"
     if record.address and not _has_address(record.address):
@@ -215,8 +219,12 @@ def _read_small_file(path: Path) -> str:
 
 
 def _read_record(data_dir: Path) -> Record:
+    """Return the record; of a newer one only its format. Versions 2.0.0 and 3.0.0 wrote no format number."""
     try:
-        record = Record(**json.loads(_read_small_file(data_dir / RECORD)))
+        content = json.loads(_read_small_file(data_dir / RECORD))
+        if content.get("format", FORMAT) > FORMAT:
+            return Record(format=content["format"])
+        record = Record(**content)
         sizes = {name: int(size) for name, size in record.aof_sizes.items()}
     except (OSError, ValueError, TypeError, AttributeError, OverflowError, RecursionError):
         return Record()

@@ -83,6 +83,7 @@ def plan_restore(cluster: RedisCluster) -> Plan:
         details={
             "coordinator": coordinator,
             "files": backup["files"],
+            "checksums": backup["checksums"],
             "passes": passes,
             "spaces": list_spaces(cluster, partial(_format_address, cluster)),
             "config_file": f"{cluster.params[coordinator]['config_dir']}/{port}.conf",

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import grp
-import json
 import os
 import re
 import stat
@@ -17,11 +16,13 @@ from ....host.deletion import remove_file
 from ....host.files import diff_texts, read_bytes, write_atomically
 from ....host.paths import UnsafePathError, make_directories, open_parent
 from ....pipeline.rendered_files import mask_secrets
+from ....programs.stored import format_stored, parse_stored
 from ....trust.files import describe_unsafe_files, format_refusal
 
 #: The content of a symbolic link is this prefix and its target. Rollback files store it that way.
 _LINK = "-> "
 #: An attribute of server.xml or a directive of workers.properties whose value is a secret.
+_ROLLBACK_FORMAT = 1
 _SECRET = re.compile(r"""(?i)((?:secret|pass|password|key)[ \t]*=[ \t]*)("[^"]*"|'[^']*'|.*)""")
 
 
@@ -102,7 +103,7 @@ class FileSet:
         if changed_paths:
             backups = {path: (read_path(path), *_read_mode_and_group(path)) for path in self.files}
             backups.update(self._read_backups())
-            write_path(self.rollback_file, json.dumps(backups), mode=0o600)
+            write_path(self.rollback_file, format_stored(backups, _ROLLBACK_FORMAT), mode=0o600)
             for path in changed_paths:
                 file = self.files[path]
                 write_path(path, file.text, file.mode, file.group)
@@ -121,7 +122,8 @@ class FileSet:
     def _read_backups(self) -> dict[str, tuple[Optional[str], int, str]]:
         if reason := describe_unsafe_files([self.rollback_file]):
             raise UnsafePathError(format_refusal(f"the files that {self.rollback_file} names are restored", reason))
-        backups: dict[str, tuple[Optional[str], int, str]] = json.loads(read_path(self.rollback_file) or "{}")
+        text = read_path(self.rollback_file) or "{}"
+        backups: dict[str, tuple[Optional[str], int, str]] = parse_stored(text, self.rollback_file, _ROLLBACK_FORMAT)
         return backups
 
     def commit(self) -> None:

@@ -8,7 +8,8 @@ from collections.abc import Mapping
 
 from ....pipeline.render.templates import Render
 from ....pipeline.types import Host
-from ..types import Config, Expected, Params, State, Values
+from ....programs.stored import format_stored
+from ..types import RECORD_FORMAT, Config, Expected, Params, State, Values
 from .attributes import build_attribute_pattern
 from .catalina import render as catalina
 from .catalina.types import TomcatConfig, TomcatParams
@@ -45,7 +46,13 @@ def render_config(host: Host[Params, State, Values], render: Render) -> Config:
         closed=others if checks_firewall else [],
         balancer=expected_balancer,
     )
-    return Config(tomcat=tomcat, balancer=balancer, expected=expected, record_file=params["record_file"])
+    return Config(
+        tomcat=tomcat,
+        balancer=balancer,
+        expected=expected,
+        record_text=format_stored(expected, RECORD_FORMAT, indent=4, sort_keys=True),
+        record_file=params["record_file"],
+    )
 
 
 def _select_lasting_activations(

@@ -4,10 +4,10 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Mapping, Sequence
 
 from ....host.files import read_text
+from ....programs.stored import format_stored, parse_stored
 from ..config.file_set import write_path
 from ..config.mod_jk.types import ManualActivation
 from ..config.mod_jk.workers_parser import Worker
@@ -15,14 +15,17 @@ from .status import Member
 
 #: worker -> its activation before the role drained it. Like a drain, the file does not outlast a reboot.
 TEMPORARY_FILE = "/run/steadfast-mod-jk-drains.json"
+_FORMAT = 1
 
 
 def read_temporary_drains() -> dict[str, str]:
-    """Return worker -> former activation for the drains of the role that have not been taken back."""
+    """Return worker -> former activation for the drains of the role that are still in force. Raises OSError."""
     try:
-        drains: dict[str, str] = json.loads(read_text(TEMPORARY_FILE))
+        content = parse_stored(read_text(TEMPORARY_FILE), TEMPORARY_FILE, _FORMAT)
     except ValueError:
         return {}
+    # Without a format number, the workers are at the top.
+    drains: dict[str, str] = content["workers"] if isinstance(content.get("workers"), dict) else content
     return drains
 
 
@@ -31,9 +34,13 @@ def record_activation_change(members: Sequence[Member], is_temporary: bool) -> N
     drains = read_temporary_drains()
     activations = {member.name: member.activation for member in members}
     if is_temporary:
-        write_path(TEMPORARY_FILE, json.dumps({**activations, **drains}))
+        _write_drains({**activations, **drains})
     elif drains:
-        write_path(TEMPORARY_FILE, json.dumps({name: drains[name] for name in drains.keys() - activations.keys()}))
+        _write_drains({name: drains[name] for name in drains.keys() - activations.keys()})
+
+
+def _write_drains(drains: Mapping[str, str]) -> None:
+    write_path(TEMPORARY_FILE, format_stored({"workers": drains}, _FORMAT))
 
 
 def clear_temporary_drains() -> None:

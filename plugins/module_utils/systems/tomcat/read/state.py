@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import functools
-import json
 import os
 import re
 import socket
@@ -19,11 +18,12 @@ from ....host.accounts import acting_as
 from ....host.files import read_text
 from ....host.inspection import Node
 from ....pipeline.rendered_files import format_mark
+from ....programs.stored import parse_stored
 from ..config.catalina.names import format_unit, is_absent
 from ..config.catalina.types import DEFAULT_SERVICE_NAME, Fault, InstanceState
 from ..config.mod_jk.types import BalancerState, ExpectedBalancer, Layout
 from ..config.states import format_apache_id
-from ..types import Daemon, Expected, State
+from ..types import RECORD_FORMAT, Daemon, Expected, State
 from . import ajp, daemons, membership, status
 from .apache import FoundApache, find_apache, read_role_apache
 from .balancer import read_balancer
@@ -316,9 +316,12 @@ def read_drained(record_file: str) -> list[str]:
 
 
 def read_record(path: str) -> Optional[Expected]:
-    """Return what the last complete run recorded that this node has to serve, or None if no run has finished."""
+    """Return what the last complete run recorded that this node has to serve; None if no run has finished.
+
+    Raises OSError.
+    """
     try:
-        record: Expected = json.loads(read_text(path))
+        record: Expected = parse_stored(read_text(path), path, RECORD_FORMAT)
     except ValueError:
         return None
     return record

@@ -4,11 +4,11 @@
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Callable, Sequence
 
 from .....pipeline.errors import ValidationError
+from .....programs.stored import NewerFormatError, format_stored, parse_stored
 
 INTERCEPTOR = "EncryptInterceptor"
 #: in ``tomcat_config_dir``
@@ -25,7 +25,7 @@ def is_encrypted(replication: Sequence[str]) -> bool:
 
 def format_key_file(key: str) -> str:
     """Return the content of the file for a key."""
-    return json.dumps({"format": _FORMAT, "key": key}) + "\n"
+    return format_stored({"key": key}, _FORMAT)
 
 
 def read_stored_key(key_file: str, server_xml: str, read_node_file: Callable[[str], bytes]) -> str:
@@ -41,11 +41,11 @@ def read_stored_key(key_file: str, server_xml: str, read_node_file: Callable[[st
 
 def _parse_key_file(path: str, content: bytes) -> str:
     try:
-        stored = json.loads(content)
-        if stored["format"] > _FORMAT:
-            raise ValidationError(f"{path} was written by a newer version of steadfast.ha. Use that version")
+        stored = parse_stored(content, path, _FORMAT)
         if re.fullmatch(r"[0-9a-f]{64}", stored["key"]):
             return str(stored["key"])
-    except (json.JSONDecodeError, UnicodeDecodeError, KeyError, TypeError):
+    except NewerFormatError as error:
+        raise ValidationError(str(error)) from None
+    except (ValueError, KeyError, TypeError):
         pass
     raise ValidationError(f"{path} is damaged. Remove it; the host then gets the key of the other Tomcats")
