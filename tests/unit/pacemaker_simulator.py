@@ -21,6 +21,7 @@ from checkup_world import judge_states
 from module_utils.catalogue.output import format_findings
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.planning.policy import list_warnings
+from module_utils.pipeline.render.quoting import quote_environment_value
 from module_utils.pipeline.rendered_files import add_header, format_mark
 from module_utils.pipeline.types import Cluster, Host, HostInput, Request
 from module_utils.systems.pacemaker.config.corosync.file import summarize_file
@@ -44,6 +45,9 @@ def _compile(name: str) -> jinja2.Template:
     environment = jinja2.Environment(trim_blocks=True, lstrip_blocks=True, keep_trailing_newline=True)
     environment.loader = jinja2.FileSystemLoader(ROOT / "roles/pacemaker/templates")
     environment.filters.update(ternary=lambda value, yes, no: yes if value else no, combine=lambda a, b: {**a, **b})
+    environment.filters["steadfast.ha.environment_value"] = lambda value, **keywords: quote_environment_value(
+        str(value), **keywords
+    )
     source = (ROOT / "roles/pacemaker/templates" / name).read_text()
     return environment.from_string(source.removeprefix("#jinja2: lstrip_blocks: True\n"))
 

@@ -11,7 +11,7 @@ from typing import Any, TypedDict
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from ..pipeline.errors import ValidationError, check_unique, raise_errors, suggest
+from ..pipeline.errors import ValidationError, check_unique, name_character, raise_errors, suggest
 from ..pipeline.types import HostInput, Variables, select_keys
 from ..pipeline.variables.clients import parse_client_ports
 from .firewall_types import FirewallParams, MemberPorts, Opening
@@ -158,6 +158,8 @@ def _parse_identity(host_input: HostInput) -> IdentityParams:
         raise ValidationError(
             f"node_members: {variables['host']} is not one of them ({members}). Add it, or remove the variable"
         )
+    if variables["manage_hosts"] and (character := name_character(r"[\s#]", name)):
+        raise ValidationError(f"node_name: /etc/hosts cannot hold this name{character}. Choose another one")
     if variables["manage_hosts"] is not False:
         addresses = [_parse_address("node_addresses", address) for address in addresses]
     play: PlayInput = variables["play"]

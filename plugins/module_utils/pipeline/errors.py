@@ -9,7 +9,9 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
-_CONTROL_CHARACTER = re.compile(r"[\x00-\x08\x0a-\x1f\x7f]")
+#: All but the tab. YAML and Python also end a line at U+0085, U+2028 and U+2029.
+CONTROL_CHARACTER = r"[\x00-\x08\x0a-\x1f\x7f-\x9f\u2028\u2029]"
+_CHARACTER_NAMES = {" ": "a blank", "\t": "a tab", "\n": "a line break", "\r": "a line break", "'": '"\'"'}
 #: Lists whose names are only labels: one agent with other arguments, one service on several ports.
 _LISTS_WITH_LABELS = ("services", "firewall_openings")
 
@@ -91,6 +93,19 @@ def check_unique_names(variable: str, value: object) -> list[str]:
     return errors
 
 
+def describe_character(text: str) -> str:
+    """Return how a message names a character, or a short sequence such as ``${``."""
+    if text in _CHARACTER_NAMES:
+        return _CHARACTER_NAMES[text]
+    return f"'{text}'" if text.isprintable() else f"the control character U+{ord(text[0]):04X}"
+
+
+def name_character(forbidden: str, text: str) -> str:
+    """Return ``" (it contains '$')"`` for the first match of a pattern in a text, or ''."""
+    match = re.search(forbidden, text)
+    return f" (it contains {describe_character(match[0])})" if match else ""
+
+
 def check_single_line(variable: str, value: object) -> list[str]:
     """Return an error if a value has a line break or a control character. Lists and dictionaries are searched.
 
@@ -105,8 +120,8 @@ def check_single_line(variable: str, value: object) -> list[str]:
     if isinstance(value, list):
         entries = enumerate(value, 1)
         return [error for number, entry in entries for error in check_single_line(f"{variable} entry {number}", entry)]
-    if isinstance(value, str) and _CONTROL_CHARACTER.search(value):
-        return [f"{variable}: contains a line break or a control character. Write the value on one line"]
+    if isinstance(value, str) and (match := re.search(CONTROL_CHARACTER, value)):
+        return [f"{variable}: contains {describe_character(match[0])}. Write the value on one line"]
     return []
 
 

@@ -79,7 +79,7 @@ def locate_error(files: Sequence[RenderedFile], error: str) -> str:
     return ""
 
 
-def list_secret_forms(secrets: Iterable[str]) -> list[str]:
+def _list_secret_forms(secrets: Iterable[str]) -> list[str]:
     """Return each line of the secrets, also as the usual filters of a template write it. The longest comes first."""
     forms = set()
     for secret in set(secrets):
@@ -94,9 +94,18 @@ def list_secret_forms(secrets: Iterable[str]) -> list[str]:
     return sorted(forms, key=lambda form: (-len(form), form))
 
 
+def find_secret_forms(text: str, secrets: Iterable[str]) -> list[str]:
+    """Return the secrets as they stand in a text. A file may have backslashes before their special characters."""
+    patterns = (
+        "".join(character if character.isalnum() else rf"\\{{0,3}}{re.escape(character)}" for character in form)
+        for form in _list_secret_forms(secrets)
+    )
+    return list(dict.fromkeys(match for pattern in patterns for match in re.findall(pattern, text)))
+
+
 def mask_secrets(text: str, secrets: Iterable[str]) -> str:
     """Return the text with *** in place of each secret."""
-    for form in list_secret_forms(secrets):
+    for form in find_secret_forms(text, secrets):
         text = text.replace(form, "***")
     return text
 

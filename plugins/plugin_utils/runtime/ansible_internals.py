@@ -8,18 +8,22 @@ Ansible, and ``tests/unit/project/test_private_interfaces.py`` refuses them in o
 
 from __future__ import annotations
 
+import functools
 import sys
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
+from pathlib import Path
 from typing import Any, Optional
 
 from ansible import constants, context
-from ansible.errors import AnsibleActionFail
+from ansible.errors import AnsibleActionFail, AnsibleError
 from ansible.plugins.action import ActionBase
 from ansible.plugins.loader import callback_loader, connection_loader
 from ansible.release import __version__ as ansible_version
 from ansible.template import Templar
 from ansible.vars.clean import namespace_facts
+
+from ...module_utils.pipeline.variables.literals import SourceLine
 
 #: major, minor
 ANSIBLE_VERSION = tuple(map(int, ansible_version.split(".")[:2]))
@@ -113,6 +117,34 @@ def mark_as_data(value: Any) -> Any:
     from ansible.utils.unsafe_proxy import wrap_var  # noqa: PLC0415 # deprecated since 2.19
 
     return wrap_var(value)
+
+
+def find_source_line(value: object) -> Optional[SourceLine]:
+    """Return the line of a YAML file or an INI inventory that has a value. Ansible knows it since 2.19."""
+    if TRUSTS_ALL_STRINGS:
+        return None
+    from ansible._internal._datatag._tags import Origin  # noqa: PLC0415 # new in 2.19
+
+    origin = Origin.get_tag(value)
+    if not (origin and origin.path and origin.line_num):
+        return None
+    return SourceLine(
+        read=lambda: "".join(_read_source_lines(origin.path)[origin.line_num - 1 : origin.line_num]),
+        column=origin.col_num - 1 if origin.col_num else None,
+    )
+
+
+@functools.cache
+def _read_source_lines(path: str) -> list[str]:
+    from ansible.parsing.vault import VaultLib, VaultSecretsContext, is_encrypted  # noqa: PLC0415 # new in 2.19
+
+    try:
+        content = Path(path).read_bytes()
+        if is_encrypted(content):
+            content = VaultLib(VaultSecretsContext.current().secrets).decrypt(content)
+    except (OSError, AnsibleError):
+        return []
+    return content.decode("utf-8-sig", errors="replace").splitlines()
 
 
 def encrypt_with_vault(action: ActionBase, text: str) -> Optional[str]:

@@ -16,9 +16,13 @@ from ...module_utils.pipeline.errors import ValidationError, check_unique_names,
 from ...module_utils.pipeline.types import Variables
 from ...module_utils.pipeline.variables.acceptance import parse_names
 from ...module_utils.pipeline.variables.addresses import strip_prefixes
+from ...module_utils.pipeline.variables.literals import check_literals
 from ...module_utils.pipeline.variables.options import Option, convert_value
 from ...module_utils.pipeline.variables.other_roles import check_other_shape
 from ...module_utils.pipeline.variables.ranges import check_ranges
+from ...module_utils.pipeline.variables.texts import check_texts
+from ..runtime.ansible_internals import find_source_line
+from .jinja_text import check_comments, describe_failure
 
 ROLES = Path(__file__).parents[3] / "roles"
 
@@ -79,12 +83,14 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
         if name not in task_vars:
             continue
         if _is_final(option, task_vars[name]):
+            errors += check_literals(name, option, task_vars[name], find_source_line)
             variables[name] = strip_prefixes(name, to_builtin(task_vars[name]))
             continue
         try:
-            value = to_builtin(template(task_vars[name]))
+            templated = template(task_vars[name])
+            value = to_builtin(templated)
         except Exception as error:  # A template can raise anything. The name of its variable is what helps.
-            template_errors.append(_OUR_FILTER.sub("", f"{name}: {error}"))
+            template_errors.append(_OUR_FILTER.sub("", describe_failure(name, task_vars, error)))
             continue
         raise_errors(check_other_shape(name, value))
         errors += check_unique_names(name, value)
@@ -97,10 +103,13 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
             variables[name] = convert_value(name, option, value)
         except ValidationError as error:
             errors += error.messages
+            continue
+        errors += check_literals(name, option, templated, find_source_line) + check_comments(name, task_vars, template)
     # A default that reads a wrong variable fails, too, and in the words of Jinja.
     if not errors and any("undefined" not in error for error in template_errors):
         errors = single_values
     raise_errors(errors or template_errors)
+    raise_errors(error for name, value in variables.items() for error in check_texts(name, value))
     _check_numbers(variables, lambda: parse_names(to_builtin(template(task_vars.get("ha_accept")))))
     return variables
 

@@ -293,7 +293,7 @@ argument_specs:
       tomcat_java_options:
         type: str
         default: -Xms128m -Xmx512m
-        description: Options of the Java machine.
+        description: Options of the Java machine. Blanks separate them, and quotes keep one together. Characters such as C($) and C(&) reach Java as they are.
       tomcat_environment:
         type: dict
         default: {}

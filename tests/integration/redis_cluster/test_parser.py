@@ -8,6 +8,7 @@ import contextlib
 import os
 import random
 import subprocess
+import sys
 import tempfile
 import time
 from collections.abc import Iterator
@@ -21,6 +22,10 @@ from module_utils.systems.redis_cluster.config.acl import hash_password, parse_a
 from module_utils.systems.redis_cluster.config.parser import parse_config
 from module_utils.systems.redis_cluster.read.config_reader import ConfigReader
 from module_utils.systems.redis_cluster.read.resp import Client, CommandError, Credentials, Unreachable
+
+sys.path.insert(0, str(Path(__file__).parents[2] / "unit"))
+
+from redis_world import render_node
 
 PROGRAM = os.environ.get("REDIS_SERVER", "/usr/bin/redis-check-rdb")
 #: Directives that take any text, so that CONFIG GET returns what the server has read.
@@ -149,3 +154,15 @@ def test_the_lines_that_adopt_leaves_out_are_defaults(directory: Path) -> None:
     # Three have come with Redis 7.2.
     assert len(known) >= len(_STOCK_LINES) - 3
     assert read_settings(known) == defaults
+
+
+@pytest.mark.parametrize("text", ["Tr0ub$dor #1 of 16 chars", 'it\'s "16" chars \\n\\', "grün-😀-%h-{{ 1234567 }}"])
+def test_the_server_gets_the_texts_of_the_role_as_typed(directory: Path, text: str) -> None:
+    variables = {"tls_enabled": True, "tls_cert_file": "/a", "tls_key_file": text, "tls_ca_file": "/c"}
+    config = {"tls-key-file-pass": text, "syslog-ident": text}
+    rendered = render_node(password=text, config=config, **variables)["instances"][0]["config"]["text"]
+    names = ("masterauth", "tls-key-file", *config)
+    lines = [line for line in rendered.splitlines() if line.partition(" ")[0] in names]
+    with start_server(directory, "\n".join(lines)) as client:
+        assert client
+        assert [client.call("CONFIG", "GET", name)[1] for name in names] == [text] * len(names)

@@ -78,6 +78,10 @@ class ActionModule(ActionBase):
         self._templar.available_variables = {**self.variables, "password": internals.mark_as_data("{{ 1 + 1 }}")}
         return self._templar.template(self.variables["reads_password"])
 
+    def try_find_source_line(self):
+        line = internals.find_source_line(internals.load_yaml_file(self, "sum.yml")["sum"])
+        return internals.TRUSTS_ALL_STRINGS if line is None else line.read()[line.column :] == "is {{ 1 + 1 }}"
+
     def try_encrypt_with_vault(self):
         return internals.encrypt_with_vault(self, "plain text")
 
@@ -135,6 +139,7 @@ EXPECTED = {
     "get_raw_variables": "{{ 1 + 1 }}",
     "add_facts": "red",
     "mark_as_data": "is {{ 1 + 1 }}",
+    "find_source_line": True,
     "forget_remote_directory": False,
     "hide_output": [True, False],
     "get_result_part": ["try_internal", "node", True],

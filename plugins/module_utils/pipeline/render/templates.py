@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from typing import Generic, Protocol, TypedDict, TypeVar
 
 from ...host.secret_lines import format_secret_mark, mask_after_keywords
-from ..rendered_files import CommentStyle, RenderedFile, format_comment, list_secret_forms, mask_secrets
+from ..rendered_files import CommentStyle, RenderedFile, find_secret_forms, format_comment, mask_secrets
 
 ComputedT = TypeVar("ComputedT")
 
@@ -51,7 +51,7 @@ class Render(Protocol):
 
 def add_secret_mark(text: str, secrets: Iterable[str], style: CommentStyle) -> str:
     """Return the text with a last line by which later diffs find its secrets, if it needs one."""
-    mark = format_secret_mark(text, list_secret_forms(secrets)) if style != "none" else ""
+    mark = format_secret_mark(text, find_secret_forms(text, secrets)) if style != "none" else ""
     return text + format_comment(mark, style) if mark else text
 
 

@@ -8,7 +8,7 @@ import shlex
 from typing import TypedDict
 
 from ..errors import check_single_line
-from .health_checks import LONGEST_S, NO_SHELL, needs_shell
+from .health_checks import LONGEST_S, check_without_shell
 
 
 class _Status(TypedDict, total=False):
@@ -32,8 +32,8 @@ def check_cloud_address(variable: str, address: CloudAddress) -> list[str]:
     for key, command in address.items():
         if isinstance(command, str) and not _has_full_path(command):
             errors.append(f"{variable}.{key}: begin it with the full path of a program, and close its quotes")
-        elif isinstance(command, str) and needs_shell(command):
-            errors.append(f"{variable}.{key}: {NO_SHELL}")
+        elif isinstance(command, str):
+            errors += [f"{variable}.{key}: {error}" for error in check_without_shell(command)]
     for key, seconds in (("timeout", address["timeout"]), ("interval", address["interval"])):
         if not 1 <= seconds <= LONGEST_S:
             errors.append(f"{variable}.{key}: set it to 1 second or more, and at most a day")

@@ -12,10 +12,10 @@ from typing import TypedDict
 from urllib.parse import urlsplit
 
 from ...host.client import LOOPBACK, build_tcp_command, find_address
-from ..errors import check_single_line
+from ..errors import check_single_line, name_character
 
-NO_SHELL = "no shell runs the command. Write a script, or put an argument with | ; < > & into quotes"
 _KINDS = ("url", "tcp", "command")
+_NOT_IN_URL = r"""[ \t"'\\]"""
 _SHORTEST_S = 0.1
 LONGEST_S = 86400
 
@@ -61,10 +61,12 @@ def parse_tcp(text: str) -> tuple[str, int]:
     return str(ipaddress.ip_address(address.strip("[]") or LOOPBACK)), int(port)
 
 
-def needs_shell(command: str) -> bool:
-    """Return whether a command has an operator of the shell outside of quotes. It would be a mere argument."""
+def check_without_shell(command: str) -> list[str]:
+    """Return an error if a command has an operator of the shell outside of quotes. It would be a mere argument."""
     unquoted = re.sub(r"""\\.|'[^']*'|"(\\.|[^"\\])*\"""", "x", command)
-    return bool(re.search(r"[|;<>]|&&| &", unquoted))
+    character = name_character(r"[|;<>]|&(?=&)|(?<= )&", unquoted)
+    advice = "Write a script, or put an argument with | ; < > & into quotes"
+    return [f"no shell runs the command{character}. {advice}"] if character else []
 
 
 def build_command(check: HealthCheck) -> list[str]:
@@ -86,13 +88,15 @@ def _list_errors(check: HealthCheck) -> Iterator[str]:
     elif not _has_valid_target(check):
         # The value is not shown: it may have a password.
         if "url" in check:
-            yield "write url like http://127.0.0.1/health, without a password, quotes or spaces"
+            yield "write url like http://127.0.0.1/health, without a password, quotes or spaces" + name_character(
+                _NOT_IN_URL, check["url"]
+            )
         elif "tcp" in check:
             yield "write tcp as a port, or like 127.0.0.1:5432"
         else:
             yield "begin command with the full path of a program, and close its quotes"
-    elif needs_shell(check.get("command", "")):
-        yield NO_SHELL
+    else:
+        yield from check_without_shell(check.get("command", ""))
     if "user" in check and "command" not in check:
         yield "user is only for a command. Remove it"
     if not (_SHORTEST_S <= check["interval"] <= LONGEST_S and _SHORTEST_S <= check["timeout"] <= LONGEST_S):
@@ -109,7 +113,7 @@ def _has_valid_target(check: HealthCheck) -> bool:
         if "url" not in check:
             return bool(command) and command[0].startswith("/")
         url = urlsplit(check["url"])
-        is_plain = url.username is None and set(check["url"]).isdisjoint(" \t\"'\\")
+        is_plain = url.username is None and not re.search(_NOT_IN_URL, check["url"])
         return is_plain and url.scheme in ("http", "https") and bool(url.hostname) and url.port != 0
     except ValueError:
         return False

@@ -35,6 +35,10 @@ _TYPES: dict[str, tuple[str, Callable[[Any], Any]]] = {
     "list": ("a list", validation.check_type_list),
     "dict": ("a dictionary", validation.check_type_dict),
 }
+_QUOTE_ADVICE = {
+    "dict": ". If it is a text with ': ' or in { }, put it into quotes",
+    "list": ". If it is a text in [ ], or has a comma in an INI inventory, put it into quotes",
+}
 #: YAML reads these words as booleans, unless they are quoted.
 _WORDS_OF_BOOLEAN = {"True": ("yes", "on", "true"), "False": ("no", "off", "false")}
 
@@ -75,7 +79,8 @@ def _convert_type(path: str, option: Option, value: object) -> Any:
         raise ValidationError(f"{path}: has no value. Write {expected}, or remove it")
     given = "list" if isinstance(value, list) else "dict" if isinstance(value, dict) else kind
     if given != kind:
-        raise ValidationError(f"{path}: must be {expected}, not {_TYPES[given][0]}")
+        advice = _QUOTE_ADVICE[given] if kind in ("str", "path") else ""
+        raise ValidationError(f"{path}: must be {expected}, not {_TYPES[given][0]}{advice}")
     if isinstance(value, bool) and kind in ("int", "float", "list"):
         raise ValidationError(f"{path}: must be {expected}, not {str(value).lower()}")
     try:

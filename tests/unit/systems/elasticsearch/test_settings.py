@@ -224,8 +224,8 @@ def test_the_node_may_write_to_each_data_directory(directories: Any) -> None:
     assert " /mnt/d1 /mnt/d2 /var/log/elasticsearch" in FakeCluster(data_dir=directories).render_file(".service")
 
 
-def test_a_secret_may_be_a_number() -> None:
-    cluster = make_new_cluster(**{**SECURED, "password": 123456, "keystore": {"bootstrap.password": 123456}})
+def test_a_secret_may_be_digits() -> None:
+    cluster = make_new_cluster(**{**SECURED, "password": "123456", "keystore": {"bootstrap.password": "123456"}})
     assert list_tasks("elasticsearch", cluster.plan())
     assert cluster.check().configs["es1"]["keystore"] == {"bootstrap.password": "123456"}
 

@@ -141,7 +141,7 @@ def test_names_users_and_directories_follow_the_variables() -> None:
         ("service_user", "search", "set elasticsearch_install=archive"),
         ("service_user", "root", "does not run as root"),
         ("service_name", "es.service", "remove '.service'"),
-        ("service_name", "a b", "invalid name"),
+        ("service_name", "a b", "elasticsearch_service_name: contains a blank"),
         ("unit_dir", "/etc/units", "does not read units there"),
         ("runtime_dir", "/srv/run", "survive a reboot"),
         ("work_dir", "/var/lib/elasticsearch/work", "overlaps"),

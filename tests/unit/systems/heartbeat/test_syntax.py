@@ -111,8 +111,8 @@ def test_a_directive_that_can_not_be_written(value: str) -> None:
         "respawns": [{"user": "root", "command": value}],
         "links": [{"device": value}],
     }
-    refusal = Pair(1, **cases).get_refusal()
-    assert [name for name in cases if f"heartbeat_{name}" not in refusal] == []
+    refusals = {name: Pair(1, **{name: case}).get_refusal() for name, case in cases.items()}
+    assert [name for name in cases if f"heartbeat_{name}" not in refusals[name]] == []
 
 
 @pytest.mark.parametrize(
@@ -141,7 +141,7 @@ def test_a_group_that_can_not_be_written(group: dict[str, Any], error: str) -> N
         ("#x", "begins with '#'"),
         ("schlüssel", "not ASCII"),
         ("a\nb", "a line break"),
-        ("a\x01b", "not ASCII"),
+        ("a\x01b", "the control character U+0001"),
         ("Pa$$w{0}rd#1", ""),
     ],
 )

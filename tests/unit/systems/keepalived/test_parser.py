@@ -4,13 +4,14 @@
 
 from __future__ import annotations
 
+import json
 import os
 import subprocess
 from pathlib import Path
 from typing import Any
 
 import pytest
-from keepalived_group import parse, to_lines
+from keepalived_group import WEB, Group, parse, to_lines
 from module_utils.systems.keepalived.config import parser, preprocessor, routers
 from module_utils.systems.keepalived.read import dump
 
@@ -146,3 +147,18 @@ def test_what_is_not_understood_is_reported(text: str, message: str) -> None:
 def test_a_file_that_includes_itself_is_reported() -> None:
     document = parser.parse_config("include a", "/a", read_files=lambda path: [(path, "include a")])
     assert "without end" in document.unreadable[0]
+
+
+@pytest.mark.programs
+def test_keepalived_gets_awkward_passwords_and_names_as_typed(project: Path, tmp_path: Path) -> None:
+    passwords = ["Tr0ub$do", "a #b !c", "{a} }", "it's", "${x} @~", "grün%&", " a ", "<a>|*?;"]
+    instances = [
+        {**WEB, "name": f"a{password}", "virtual_router_id": number, "addresses": [f"192.0.2.{100 + number}"]}
+        | {"auth": {"password": password}, "arp_check": False}
+        for number, password in enumerate(passwords, 1)
+    ]
+    text = Group(instances=instances, maintenance_file="", script_user="nobody").render()
+    (tmp_path / "keepalived.conf").write_text(text, encoding="utf-8")
+    run_keepalived(project, tmp_path)
+    running = [entry["data"] for entry in json.loads((tmp_path / "keepalived.json").read_bytes())]
+    assert [(data["iname"], data["auth_data"]) for data in running] == [(f"a{text}", text) for text in passwords]

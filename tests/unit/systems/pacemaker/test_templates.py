@@ -98,7 +98,7 @@ def test_a_quorum_device_takes_the_place_of_two_node() -> None:
     ("variables", "message"),
     [
         ({"cluster_name": "a b"}, r"corosync.conf:3 .*invalid cluster_name.*See pacemaker_cluster_name"),
-        ({"by_host": {"node2": {"node_name": "a b"}}}, "invalid node name.*pacemaker_node_name"),
+        ({"by_host": {"node2": {"node_name": "a b"}}}, "pacemaker_node_name: contains a blank"),
         ({"by_host": {"node2": {"addresses": ["10.0.1.12"]}}}, "node2 has the links 0, but node1 has 0, 1"),
         ({"by_host": {"node2": {"node_name": "node1"}}}, "the name node1 is already used.*pacemaker_node_name"),
         ({"by_host": {"node2": {"addresses": ["10.0.1.11", "10.0.0.12"]}}}, "the address 10.0.1.11 is already used"),
@@ -121,11 +121,12 @@ def test_a_quorum_device_takes_the_place_of_two_node() -> None:
         ({"qdevice": {"algorithm": "ffsplit"}}, "pacemaker_qdevice.host"),
         ({"qdevice": {"host": "q"}, "by_host": {"node1": {"votes": 2}}}, "one vote for each node"),
         ({"totem": {"token": 1500, "consensus": 1500}}, "at least 1800"),
-        ({"qdevice": {"host": "q\ntls: off"}}, "pacemaker_qdevice: host: contains a line break"),
+        ({"qdevice": {"host": "q\ntls: off"}}, "pacemaker_qdevice.host: contains a line break"),
         ({"corosync_logging": {"logfile": " /x"}}, "pacemaker_corosync_logging.logfile: must not be empty, or start"),
-        ({"environment": {"A": "1\nB=2"}}, "pacemaker_environment: A: contains a line break"),
-        ({"authkey": 1234567890123456}, "pacemaker_authkey: must be 128 to 4096 bytes"),
-        ({"hacluster_password": "a\nb"}, "pacemaker_hacluster_password: must be one line"),
+        ({"environment": {"A": "1\nB=2"}}, "pacemaker_environment.A: contains a line break"),
+        ({"authkey": "1234567890123456"}, "pacemaker_authkey: must be 128 to 4096 bytes"),
+        ({"hacluster_password": 5678}, "pacemaker_hacluster_password: must be text"),
+        ({"hacluster_password": "a\nb"}, "pacemaker_hacluster_password: contains a line break"),
         ({"reset_members": "node7"}, "pacemaker_reset_members: unknown member 'node7'"),
         ({"removed_members": ["node2"]}, "node2 is still a member"),
         ({"properties": {"maintenance-mode": "maybe"}}, "maintenance-mode: must be true or false"),
@@ -141,9 +142,8 @@ def test_a_consensus_that_corosync_computes_is_not_checked_against_its_rounding(
 
 
 def test_a_number_is_accepted_where_text_is_meant() -> None:
-    config = make_run(cluster_name=1234, hacluster_password=5678).check().configs["node1"]
+    config = make_run(cluster_name=1234).check().configs["node1"]
     assert "cluster_name: 1234\n" in config["corosync_conf"]["text"]
-    assert config["values"]["hacluster_password"] == "5678"
 
 
 @pytest.mark.parametrize("name", ["pacemaker_three", "pacemaker_pair_qnetd", "pacemaker_iscsi"])

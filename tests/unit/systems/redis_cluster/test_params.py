@@ -38,13 +38,16 @@ def make_users(**user: Any) -> dict[str, Any]:
         ({"config": {"rename-command": "cluster x"}}, "CLUSTER: .* under its own name.* add -cluster"),
         ({"config": {"rename-command": 'INFO ""'}}, "INFO: the role needs"),
         ({"n2": {"config": {"rename-command": "INFO x"}}}, r"n2: 7000.conf:\d+ .*the same names on all"),
-        *(({"config": {name: 5}}, "invalid directive name") for name in ("Hz", "two words", "", "-x", "port\nhz 1")),
-        ({"config": {"hz": "10\nrequirepass x"}}, "redis_cluster_config: hz: contains a line break"),
-        ({"save_points": ["1 1\nhz 1"]}, "redis_cluster_save_points entry 1: contains a line break"),
+        *(({"config": {name: 5}}, "invalid directive name") for name in ("Hz", "two words", "", "-x")),
+        ({"config": {"port\nhz 1": 5}}, "redis_cluster_config: a key contains a line break"),
+        ({"config": {"hz": "10\nrequirepass x"}}, "redis_cluster_config.hz: contains a line break"),
+        ({"save_points": ["1 1\nhz 1"]}, r"redis_cluster_save_points\[0\]: contains a line break"),
         ({**TLS, "tls_key_file": "a\nb"}, "redis_cluster_tls_key_file: contains a line break"),
         ({"password": "0123456789abcde"}, "15 characters, it needs 16"),
         ({"password": "0123456" * 3}, "only 7 different characters, it needs 8"),
-        ({"password": 1234567890.123456}, "not text. Put it in quotes"),
+        ({"password": 1234567890.123456}, "redis_cluster_password: must be text.*Put it into quotes"),
+        ({"password": 1234567890123456}, "redis_cluster_password: must be text.*Put it into quotes"),
+        ({"password": ["a"]}, "not text. Put it in quotes"),
         ({"stored": {"n1": "one", "n2": "two"}}, "2 different passwords"),
         (make_users(passwords=["jijiji"]), "user app has 6 characters"),
         (make_users(passwords=[]), "user app has no password"),
@@ -91,11 +94,6 @@ def test_no_value_that_ansible_accepts_ends_in_a_traceback() -> None:
             run.hosts = {"n1": {**run.hosts["n1"], name: value}}
             with contextlib.suppress(ValidationError):
                 check_run(run)
-
-
-def test_a_number_as_password_gets_a_warning() -> None:
-    (warning,) = make_run(password=1234567890123456).parse_params("n1")["warnings"]
-    assert "redis_cluster_password is a number" in warning
 
 
 def test_the_arguments_of_modules_that_log_them_have_no_password() -> None:

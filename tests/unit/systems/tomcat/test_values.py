@@ -68,10 +68,11 @@ def read_both_sides(key: str, variables: dict[str, Any]) -> set[str]:
 
 @pytest.mark.parametrize("key", ["secret", "route", "max_packet_size"])
 def test_one_side_follows_the_other_or_a_difference_is_refused(key: str) -> None:
-    for source in list_sources(key, 16384):
+    first, second = ("16384", "32768") if key == "secret" else (16384, 32768)
+    for source in list_sources(key, first):
         assert read_both_sides(key, source) == {"16384"}, source
     refusals = []
-    for source, other in itertools.product(list_sources(key, 16384), list_sources(key, 32768)):
+    for source, other in itertools.product(list_sources(key, first), list_sources(key, second)):
         try:
             assert len(read_both_sides(key, {**source, **other})) == 1
         except ValidationError as error:
@@ -190,8 +191,8 @@ def test_a_new_cluster_gets_a_secret_of_48_digits() -> None:
         ({"applications": [make_application("a", resources=[{"name": "b", "type": "DataSource"}])]}, "a full type"),
         ({"applications": [make_application("a", environment={"b": 1, "java:comp/env/b": 2})]}, "b is listed twice"),
         ({"mod_jk_sites": [{"name": "a", "port": 80, "tls": {"certificate_file": "/a", "key_file": "/a"}}]}, "HTTP"),
-        ({"ajp_secret": "a#b"}, "secret: the value must have no #"),
-        ({"ajp_secret": "a${b}"}, "without \\${"),
+        ({"ajp_secret": "a#b"}, "tomcat_ajp_secret: contains '#'"),
+        ({"ajp_secret": "a${b}"}, "tomcat_ajp_secret: contains '\\${'"),
         (
             {"node_files": {"app2": {SECRET_FILE: b"other"}}},
             "tomcat_ajp_secret is not set",
@@ -207,8 +208,8 @@ def test_a_new_cluster_gets_a_secret_of_48_digits() -> None:
         ({"mod_jk_sites": [{"name": "a", "mounts": ["/a/* app1"], "unmounts": ["/a/b app2"]}]}, "not mounted to app2"),
         ({"mod_jk_sites": [{"name": "a", "mounts": ["/a loadbalncer"]}]}, "did you mean 'loadbalancer'"),
         ({"mod_jk_sites": [{"name": "a", "mounts": ["jsp"]}]}, "begins with /"),
-        ({"mod_jk_sites": [{"name": "a", "server_name": 'a"\nb'}]}, "quotation marks"),
-        ({"mod_jk_sites": [{"name": "../a"}]}, "the name of a site may have only letters"),
+        ({"mod_jk_sites": [{"name": "a", "server_name": 'a"b'}]}, "server_name: contains '\"'"),
+        ({"mod_jk_sites": [{"name": "../a"}]}, "name: contains '/'"),
         (
             {"mod_jk_sites": [{"name": name, "server_name": name, "server_aliases": ["c"]} for name in "ab"]},
             "both answer for c",
@@ -245,7 +246,7 @@ def test_el_gets_its_own_layout() -> None:
 
 def test_the_prefix_of_the_sites_is_no_pattern() -> None:
     run = first_examples.make_run("tomcat", first_examples.make_facts("Debian 13"), mod_jk_layout={"site_prefix": "*"})
-    with pytest.raises(ValidationError, match="site_prefix may have only"):
+    with pytest.raises(ValidationError, match=r"site_prefix: contains '\*'"):
         judge_files(run)
 
 

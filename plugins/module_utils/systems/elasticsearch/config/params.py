@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Any, Optional, TypedDict
 
 from ....node.firewall_types import Opening
-from ....pipeline.errors import check_single_line, check_unique, raise_errors, suggest
+from ....pipeline.errors import check_single_line, check_unique, name_character, raise_errors, suggest
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
 from ..types import Params, ServiceOptions, TlsOptions
@@ -30,8 +30,8 @@ _PORTS = ("http_port", "transport_port")
 _LISTS = "absent_members leaving node_roles data_dir repository_paths certificate_names java_packages".split()
 _TEXTS = "cluster_name node_name zone address transport_address heap wipe_data password former_password".split()
 _DIRECTORIES = ("config_dir", "log_dir", "prefix", "unit_dir", "work_dir", "runtime_dir")
-#: The templates print these without quotes.
-_ONE_LINE = ("jvm_options", "java_home")
+#: The server replaces ${NAME} and ${NAME:default}, and has no escape. A name with a dot is that of another setting.
+_PLACEHOLDER = re.compile(r"\$\{(?!(?:HOSTNAME|ES_\w+|\w+\.[\w.-]+|[\w.]+:[^}]*)\})(\w*)")
 #: lines of a unit that would overrule a variable
 _IN_UNIT = {
     "-Xm[sx]|HeapSize|RAMPercentage": "heap",
@@ -58,7 +58,7 @@ def parse_params(host_input: HostInput) -> Params:
     errors = check_members("elasticsearch", host_input) + _check_values(variables) + _check_paths(variables)
     errors += _check_service(select_keys(ServiceOptions, variables))
     errors += [error for key in _LISTS for error in check_unique(f"elasticsearch_{key}", variables[key])]
-    errors += [error for key in _ONE_LINE for error in check_single_line(f"elasticsearch_{key}", variables[key])]
+    errors += check_single_line("elasticsearch_jvm_options", variables["jvm_options"]) + _check_placeholders(variables)
     errors += (
         _check_sources(select_keys(_SourceVariables, variables))
         + check_extra_settings(variables["config"])
@@ -66,6 +66,7 @@ def parse_params(host_input: HostInput) -> Params:
     )
     version = parse_version(variables["version"] or "9.0.0")
     errors += [f"elasticsearch_node_roles: {error}" for error in check_roles(variables["node_roles"], version)]
+    errors += _check_blanks(variables["jvm_options"]) if version < (8,) else []
     raise_errors(errors)
     size, options = heap.split_heap(variables["heap"], variables["jvm_options"])
     open_ports = _list_open_ports(variables["firewall_openings"]) if variables.get("node_manage_firewall") else None
@@ -84,7 +85,7 @@ def parse_params(host_input: HostInput) -> Params:
 def check_directory(path: str, unit_extra: str) -> list[str]:
     """Return an error if the unit cannot use a directory."""
     if not re.fullmatch(r"/[\w.+@/-]+", path):
-        return [f"{path!r} must be an absolute path of letters, digits and ._+@-"]
+        return [f"{path!r} must be an absolute path of letters, digits and ._+@-" + name_character(r"[^\w.+@/-]", path)]
     if re.match(r"/(home|root|tmp|var/tmp)(/|$)", path) and "Protect" not in unit_extra:
         return [f"the hardened unit cannot reach {path}. Use a directory such as /srv"]
     return []
@@ -144,7 +145,8 @@ def _check_values(variables: Variables) -> list[str]:
     names += [("keystore", name) for name in variables["keystore"]]
     names += [("plugins", str(plugin.get("name", ""))) for plugin in variables["plugins"]]
     errors = [
-        f"elasticsearch_{key}: invalid name {name!r}. Use letters, digits, '.', '_' and '-'"
+        f"elasticsearch_{key}: invalid name {name!r}{name_character('[^A-Za-z0-9._-]', name)}. "
+        "Use letters, digits, '.', '_' and '-'"
         for key, name in names
         if not _NAME.fullmatch(name)
     ]
@@ -171,6 +173,28 @@ def _check_values(variables: Variables) -> list[str]:
         f"elasticsearch_unit_extra: remove {match.group().strip()}, and set elasticsearch_{key}"
         for pattern, key in _IN_UNIT.items()
         if (match := re.search(pattern, variables["unit_extra"]))
+    ]
+
+
+def _check_placeholders(variables: Variables) -> list[str]:
+    """Return an error for each setting with a ``${`` that names no variable of the unit."""
+    if "EnvironmentFile" in variables["unit_extra"] or variables["unit_template"] != "elasticsearch.service.j2":
+        return []
+    defined = re.findall(r"(\w+)=", variables["unit_extra"])
+    return [
+        f"elasticsearch_config.{key}: contains '${{', which Elasticsearch would replace. Write the value itself, put "
+        "it into elasticsearch_keystore, or set the variable with Environment= in elasticsearch_unit_extra"
+        for key, value in variables["config"].items()
+        if any(name not in defined for name in _PLACEHOLDER.findall(str(value)))
+    ]
+
+
+def _check_blanks(options: Sequence[str]) -> list[str]:
+    """Return an error for each option that the start script of version 7 would tear apart. Two options are fine."""
+    return [
+        f"elasticsearch_jvm_options entry {number}: contains a blank, where version 7 would split the option. Remove it"
+        for number, option in enumerate(options, 1)
+        if re.match(r"[^#]\S*(\s+-\S*)*\s+[^\s-]", option.strip()) and not option.startswith("--")
     ]
 
 

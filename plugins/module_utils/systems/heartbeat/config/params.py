@@ -12,7 +12,7 @@ from typing import TypedDict
 from ....daemon.config.authkeys import parse_authkeys
 from ....host.files import FileEntry
 from ....node.firewall_types import Opening
-from ....pipeline.errors import raise_errors
+from ....pipeline.errors import name_character, raise_errors
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
 from ..types import MARK, Params
@@ -20,6 +20,7 @@ from . import syntax
 
 _HOOK_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]*([.](sh|py))?")
 _FILE_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*")
+_NOT_IN_FILE_NAME = "[^A-Za-z0-9_.-]"
 _ABSOLUTE_PATH = re.compile(r"(/[A-Za-z0-9_.@:+-]+)+/?")
 _SERVICE_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_-]*")
 #: They stand in units without quotes.
@@ -124,6 +125,7 @@ def _check_files(variables: Variables) -> list[str]:
 def _check_installation(variables: Variables) -> list[str]:
     errors = [
         f"heartbeat_{name}: has to be an absolute path without blanks, not {variables[name]!r}"
+        + name_character("[^A-Za-z0-9_.@:+/-]", variables[name])
         for name in _PATH_VARIABLES
         if not _ABSOLUTE_PATH.fullmatch(variables[name]) and (variables[name] or name != "metrics_textfile_directory")
     ]
@@ -147,11 +149,15 @@ def _check_hooks(hooks: Sequence[dict[str, str]], files: Sequence[dict[str, str]
     for hook in hooks:
         variable = f"heartbeat_notify_hooks {hook['name']}"
         if not _HOOK_NAME.fullmatch(hook["name"]):
-            errors.append(f"{variable}: a name may have only letters, digits, '-' and '_', and may end in .sh or .py")
+            errors.append(
+                f"{variable}: a name may have only letters, digits, '-' and '_', and may end in .sh or .py"
+                + name_character(_NOT_IN_FILE_NAME, hook["name"])
+            )
         if hook["state"] != "absent" and ("src" in hook) == ("content" in hook):
             errors.append(f"{variable}: needs either src or content")
     return errors + [
         f"heartbeat_notify_files {file['name']}: has to be the name of a file, without a directory"
+        + name_character(_NOT_IN_FILE_NAME, file["name"])
         for file in files
         if not _FILE_NAME.fullmatch(file["name"])
     ]

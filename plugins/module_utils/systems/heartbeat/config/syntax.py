@@ -13,7 +13,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import TypedDict, Union
 
-from ....pipeline.errors import check_single_line, find_duplicates
+from ....pipeline.errors import check_single_line, describe_character, find_duplicates, name_character
 from ....pipeline.variables.cloud_address import CloudAddress, check_cloud_address
 from ....pipeline.variables.health_checks import HealthCheck, check_health_checks
 
@@ -85,7 +85,8 @@ def check_word(variable: str, value: object, forbidden: str = "") -> list[str]:
     if _WORD.fullmatch(text) and not any(character in text for character in forbidden):
         return []
     also = f" and {' '.join(forbidden)}" if forbidden else ""
-    return [f"{variable}: must be one word without blanks, '#'{also}: {text!r}"]
+    character = name_character(f"[^!-~]|[#{re.escape(forbidden)}]", text)
+    return [f"{variable}: must be one word without blanks, '#'{also}: {text!r}{character}"]
 
 
 def check_vip_groups(groups: Sequence[VipGroup]) -> list[str]:
@@ -176,8 +177,7 @@ def _check_secret(variable: str, secret: str) -> str:
         return f"{variable} is empty: write a secret there"
     if secret.startswith("#"):
         return f"{variable} begins with '#', which starts a comment in authkeys: choose another secret"
-    if any(character.isspace() for character in secret):
-        return f"{variable} contains a blank or a line break, which authkeys cannot hold: choose another secret"
-    if not secret.isascii() or not secret.isprintable():
-        return f"{variable} contains a character that is not ASCII, which authkeys cannot hold: choose another secret"
+    if match := re.search("[^!-~]", secret):
+        character = describe_character(match[0]) + ("" if match[0].isascii() else ", a character that is not ASCII")
+        return f"{variable} contains {character}, which authkeys cannot hold: choose another secret"
     return ""

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Optional, TypedDict, Union
 
-from ....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors, suggest
+from ....pipeline.errors import ValidationError, check_unique, name_character, raise_errors, suggest
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
 from ....pipeline.variables.cloud_address import check_cloud_address
@@ -53,8 +53,6 @@ def parse_params(host_input: HostInput) -> Params:
     errors = check_members("keepalived", host_input)
     for name in _TEMPLATE_VARIABLES:
         errors += _check_text(f"keepalived_{name}", name, variables[name], is_keyword_value=False)
-    for name in ("sysctl", "binary", "runtime_dir"):
-        errors += check_single_line(f"keepalived_{name}", variables[name])
     errors += [error for name in ("packages", "script_user") if not variables[name] for error in _report_empty(name)]
     raise_errors(errors)
     raise_errors(_check_sections(variables))
@@ -167,11 +165,12 @@ def _check_string(where: str, key: str, text: str, is_keyword_value: bool) -> li
     """Return errors for one string. ``is_keyword_value``: it is below ``options``, where any keyword is allowed."""
     if not text.strip() and (is_keyword_value or key in _NON_EMPTY_KEYS):
         return [f"{where} is empty. Give it a value"]
-    if key in _UNQUOTED_KEYS and set(text) & set("#!{}"):
-        return [f"{where}: the value cannot contain any of # ! {{ }}. Remove them, or write the line into 'extra'"]
-    if key not in _UNQUOTED_KEYS and set(text) & set('"\\'):
-        return [f"{where}: the value cannot contain backslashes or double quotation marks. Use single ones"]
-    return check_single_line(where, text)
+    if key in _UNQUOTED_KEYS and (character := name_character("[#!{}]", text)):
+        advice = "Remove them, or write the line into 'extra'"
+        return [f"{where}: the value cannot contain any of # ! {{ }}{character}. {advice}"]
+    if key not in _UNQUOTED_KEYS and (character := name_character(r'["\\]', text)):
+        return [f"{where}: the value cannot contain backslashes or double quotation marks{character}. Use single ones"]
+    return []
 
 
 def _list_versions(instance: _VersionedInstance) -> set[int]:
@@ -188,9 +187,6 @@ def _check_without_addresses(where: str, version: int, *, has_script: bool) -> I
 
 def _check_commands(where: str, instance: ScriptedInstance) -> Iterator[str]:
     yield from check_health_checks(f"{where}, health_checks", instance["health_checks"])
-    for check in instance["health_checks"]:
-        if not re.fullmatch(r"[\w.@-]*", check.get("user", "")):
-            yield f"{where}, health_checks: {check['user']!r} is not the name of a user. Correct it"
     cloud = instance.get("cloud_address")
     if not cloud:
         return
@@ -233,6 +229,18 @@ def _check_sections(variables: Variables) -> Iterator[str]:
     for script in variables["scripts"]:
         if bool(script.get("service")) == bool(script.get("command")):
             yield f"keepalived_scripts {script['name']}: give either service or command"
+        yield from _check_arguments(f"keepalived_scripts {script['name']}, check", script["check"])
+
+
+def _check_arguments(where: str, arguments: Sequence[str]) -> Iterator[str]:
+    """Yield an error for each entry that keepalived would split or drop. An option may be followed by its value."""
+    for number, argument in enumerate(arguments[1:], 2):
+        unquoted = re.sub(r"'[^']*'", "x", argument)
+        if not argument or (re.search(r"\s", unquoted) and not re.match(r"-[\w-]+ ", unquoted)):
+            yield (
+                f"{where} entry {number}: is empty or contains a blank, where keepalived would split it. "
+                "Write an entry for each argument, or put single quotes into the entry: \"'Host: shop'\""
+            )
 
 
 def _check_lvs(servers: Sequence[_VirtualServer], groups: Sequence[str]) -> Iterator[str]:

@@ -27,8 +27,8 @@ DAEMONS = (
 
 #: the role's part of /etc/default/pacemaker or /etc/sysconfig/pacemaker
 _BLOCK = re.compile(r"^# BEGIN steadfast\.ha\.pacemaker\n(.*?)^# END steadfast\.ha\.pacemaker$", re.M | re.S)
-#: the forms of systemd's EnvironmentFile= that need no unescaping
-_ASSIGNMENT = re.compile(r"""(\w+)\s*=\s*(?:"([^"\\]*)"|'([^']*)'|([^"'\\][^\\]*|))""")
+#: the forms of systemd's EnvironmentFile= with backslashes only in double quotes
+_ASSIGNMENT = re.compile(r"""(\w+)\s*=\s*(?:"((?:[^"\\]|\\["\\$`])*)"|'([^']*)'|([^"'\\][^\\]*|))""")
 
 
 def find_missing_daemons(programs: Iterable[str]) -> list[str]:
@@ -59,7 +59,7 @@ def parse_environment(text: str) -> dict[str, str]:
         match = _ASSIGNMENT.fullmatch(line)
         if match is None:
             raise ParseError(number, "expected NAME=value on one line, without 'export' and without backslashes")
-        variables[match[1]] = match[2] or match[3] or match[4] or ""
+        variables[match[1]] = re.sub(r"\\(.)", r"\1", match[2] or "") or match[3] or match[4] or ""
     return variables
 
 

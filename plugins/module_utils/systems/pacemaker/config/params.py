@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Union
 
 from ....node.firewall_types import Opening
-from ....pipeline.errors import check_single_line, raise_errors, suggest
+from ....pipeline.errors import raise_errors, suggest
 from ....pipeline.inventory.members import check_members
 from ....pipeline.operations.vip_verbs import select_node_secrets
 from ....pipeline.types import HostInput, select_keys
@@ -66,10 +66,7 @@ def parse_params(host_input: HostInput) -> Params:
     errors += [*_check_member_lists(params), *_check_secrets(params), *_check_transport(params)]
     errors += check_key_variables(params)
     for name in _COROSYNC_VARIABLES:
-        errors += check_single_line(f"pacemaker_{name}", variables[name])
         errors += _check_blanks(f"pacemaker_{name}", variables[name])
-    errors += check_single_line("pacemaker_environment", variables["environment"])
-    errors += check_single_line("pacemaker_sbd_options", variables["sbd_options"])
     if params["qdevice"] and not params["qdevice"].get("host"):
         errors.append("pacemaker_qdevice.host: is missing. Set it to the address of the host that runs qnetd")
     maintenance_mode = configuration["properties"].get("maintenance-mode")
@@ -153,11 +150,9 @@ def _check_member_lists(params: VariableParams) -> Iterator[str]:
 
 
 def _check_secrets(params: VariableParams) -> Iterator[str]:
-    """Yield an error if the corosync key or the hacluster password is invalid."""
+    """Yield an error if the corosync key is invalid."""
     if params["authkey"] and not _is_valid_authkey(params["authkey"]):
         yield "pacemaker_authkey: must be 128 to 4096 bytes in base64, as from 'openssl rand -base64 256'"
-    if "\n" in params["hacluster_password"]:
-        yield "pacemaker_hacluster_password: must be one line"
 
 
 def _is_valid_authkey(text: str) -> bool:

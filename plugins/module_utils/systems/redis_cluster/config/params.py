@@ -10,12 +10,13 @@ import re
 from collections.abc import Iterator
 from typing import TypedDict
 
-from ....pipeline.errors import check_single_line, check_unique, raise_errors
+from ....pipeline.errors import check_unique, name_character, raise_errors
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, select_keys
 from ....pipeline.variables.controller import check_lasting, check_writable
 from ..types import Distribution, Layout, Params, Source
 from . import memory
+from .arguments import has_open_quotes
 from .backups import list_backups
 from .desired import BUS_OFFSET, MAX_PORT
 
@@ -49,11 +50,6 @@ MIN_DISTINCT_CHARACTERS = 8
 
 _LISTS = "members absent_members leaving failed_nodes allowed_repairs packages former_passwords".split()
 _DIRECTORIES = ("config_dir", "data_dir", "runtime_dir", "unit_dir")
-#: The templates write these into one line.
-_SINGLE_LINE = (
-    "instances config users password bind save_points maxmemory maxmemory_policy tls_cert_file tls_key_file "
-    "tls_ca_file config_dir data_dir runtime_dir binary service_user memory_max"
-).split()
 
 
 class _Instance(TypedDict, total=False):
@@ -108,7 +104,6 @@ def parse_params(host_input: HostInput) -> Params:
     errors = check_members("redis_cluster", host_input)
     if not (variables["packages"] or variables["source"]):
         errors.append(_describe_missing_server(variables["flavour"], distribution))
-    errors += [error for name in _SINGLE_LINE for error in check_single_line(f"redis_cluster_{name}", variables[name])]
     checked = select_keys(_Variables, variables)
     for check in (
         _check_network,
@@ -148,13 +143,7 @@ def parse_params(host_input: HostInput) -> Params:
         "sysctl": {name: str(value) for name, value in variables["sysctl"].items()},
         "user_passwords": [str(password) for user in variables["users"] for password in user.get("passwords", ())],
         "stored_password": host_input.read_node_file(f"{variables['config_dir']}/password").decode().rstrip("\n"),
-        "warnings": weak
-        + [
-            f"{password_name} is a number, and its digits are used. Put it in quotes: "
-            "YAML changes a number that starts with 0"
-            for password_name, password in _list_passwords(checked)
-            if isinstance(password, int)
-        ],
+        "warnings": weak,
     }
     return select_keys(Params, {**variables, **derived})
 
@@ -211,7 +200,12 @@ def _check_directives(variables: _Variables) -> Iterator[str]:
             advice = f"Use redis_cluster_{variable}" if variable else "Remove it"
             for name in sorted(set(names.split()) & set(directives)):
                 yield f"redis_cluster_config: {name} is set by the role. {advice}"
-        for name in directives:
+        for name, value in directives.items():
+            if any(has_open_quotes(name, entry) for entry in (value if isinstance(value, list) else [value])):
+                yield (
+                    f"redis_cluster_config: {name} contains a ' or \" that encloses no argument. "
+                    "Put that argument into the other kind of quotes"
+                )
             if not re.fullmatch(r"[a-z][a-z0-9_.-]*", name):
                 yield f"redis_cluster_config: invalid directive name {name!r}: use lower-case letters, digits and '-'"
 
@@ -251,7 +245,8 @@ def _check_users(variables: _Variables) -> Iterator[str]:
         if user["name"] == "default":
             yield f"{where} is set by redis_cluster_password. Choose another name"
         if not re.fullmatch(r"[A-Za-z0-9_.@-]+", user["name"]):
-            yield f"redis_cluster_users: invalid name {user['name']!r}: use letters, digits and _ . @ -"
+            character = name_character("[^A-Za-z0-9_.@-]", user["name"])
+            yield f"redis_cluster_users: invalid name {user['name']!r}{character}: use letters, digits and _ . @ -"
         if re.search(r"(?i)(^|\s)([><#!]|(nopass|resetpass|on|off)(\s|$))", user.get("rules", "")):
             yield f"{where}: rules must not set passwords, on or off. Use the keys passwords and enabled"
         if not all(re.fullmatch(r"[0-9a-f]{64}", password_hash) for password_hash in hashes):

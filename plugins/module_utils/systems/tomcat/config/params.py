@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors, suggest
+from ....pipeline.errors import ValidationError, check_unique, raise_errors, suggest
 from ....pipeline.types import HostInput
 from ..types import Params
 from .catalina.params import parse_tomcat_params
@@ -30,9 +30,7 @@ def parse_params(host_input: HostInput) -> Params:
     members = list(dict.fromkeys(tomcats + balancers + assumed))
     absent = variables["absent_members"] + variables["mod_jk_absent_members"]
     errors = check_unique("tomcat_members", tomcats) + check_unique("mod_jk_members", balancers)
-    errors += _check_absent_members(host, absent, members) + check_single_line(
-        "tomcat_service_name", variables["service_name"]
-    )
+    errors += _check_absent_members(host, absent, members)
     if variables["quiet_seconds"] > variables["drain_seconds"]:
         errors.append("tomcat_quiet_seconds must not be more than tomcat_drain_seconds")
     for name, source in (("tomcat_archive", variables["archive"]), ("mod_jk_source", variables["mod_jk_source"])):

@@ -161,12 +161,12 @@ def test_an_invalid_secret_is_not_shown(line: str, message: str) -> None:
         ({"workers": [{"name": "a.b"}]}, "letters, digits, - and _ only, not 'a.b'"),
         (
             {"worker_options": {"secret": "x#y"}},
-            "secret: the value must have no #, no $( and no white space at its ends",
+            "secret: contains '#'",
         ),
-        ({"secret": "x$(y)"}, "secret: the value must have no #, no $( and no white space"),
-        ({"secret": " x"}, "secret: the value must have no #, no $( and no white space"),
-        ({"worker_options": {"domain": "a#b"}}, "not 'a#b'"),
-        ({"worker_options": {"secret": "x\ny"}}, "secret: the value must be one line of text"),
+        ({"secret": "x$(y)"}, "secret: contains '$('"),
+        ({"secret": " x"}, "secret: contains a blank"),
+        ({"worker_options": {"domain": "a#b"}}, "domain: contains '#'"),
+        ({"worker_options": {"secret": "x\ny"}}, "secret: contains a line break"),
     ],
 )
 def test_invalid_variables_are_refused(hosts: Hosts, variables: dict[str, Any], message: str) -> None:

@@ -10,9 +10,9 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from .....pipeline.errors import ValidationError, check_single_line, check_unique, raise_errors
+from .....pipeline.errors import ValidationError, check_unique, raise_errors
 from .....pipeline.types import Variables
-from . import applications, encryption, schema, war
+from . import applications, encryption, java_options, schema, war
 from .types import (
     OWN_FILES,
     Application,
@@ -34,13 +34,11 @@ _MANAGED_ENVIRONMENT: Mapping[str, str] = {
 }
 #: A setting of the unit -> the directories that it hides from Tomcat.
 _HIDDEN_DIRS = {"ProtectHome": r"/(home|root|run/user)(/|$)", "PrivateTmp": r"(/var)?/tmp(/|$)"}
-#: Variables that templates write into a line of the unit or of the environment file.
-_SINGLE_LINE = ("user", "base_dir", "home", "java_options", "instances", "environment", "http_address", "farm")
 
 
 def parse_tomcat_params(variables: Variables, read_node_file: Callable[[str], bytes]) -> tuple[TomcatParams, list[str]]:
     """Return the params and the warnings of a Tomcat host. Raises ValidationError."""
-    raise_errors(error for name in _SINGLE_LINE for error in check_single_line(f"tomcat_{name}", variables[name]))
+    raise_errors(_check_java_options(variables))
     for entry in (variables, *variables["instances"]):
         _check_environment(entry.get("environment") or {})
     _check_server(variables)
@@ -151,6 +149,18 @@ def _check_environment(environment: Attributes) -> None:
             )
         if not re.fullmatch(r"[A-Za-z_][A-Za-z0-9_]*", name):
             raise ValidationError(f"tomcat_environment: invalid name {name!r}. Use letters, digits and _")
+
+
+def _check_java_options(variables: Variables) -> Iterator[str]:
+    for index, entry in enumerate(variables["instances"]):
+        own_environment = entry.get("environment") or {}
+        environment = {**variables["environment"], **own_environment}
+        place = f"tomcat_instances[{index}]." if entry.get("java_options") else "tomcat_"
+        options = entry.get("java_options") or variables["java_options"]
+        yield from java_options.check_options(f"{place}java_options", options, environment)
+        place = f"tomcat_instances[{index}]." if "JAVA_OPTS" in own_environment else "tomcat_"
+        options = str(environment.get("JAVA_OPTS", ""))
+        yield from java_options.check_options(f"{place}environment.JAVA_OPTS", options, environment)
 
 
 def _check_server(variables: Variables) -> None:

@@ -8,14 +8,14 @@ import re
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
-from .....pipeline.errors import ValidationError, check_single_line, raise_errors
+from .....pipeline.errors import ValidationError, raise_errors
 from .....pipeline.types import Variables
 from ..catalina.applications import check_local_file
 from ..lines import Remarks, split_text
 from . import schema
 from .layout import build_layout, get_workers_file
 from .mounts import parse_mount
-from .sites import check_quotable, parse_sites
+from .sites import parse_sites
 from .types import BalancerParams, Directives, Layout, LiveSecret
 from .workers_parser import (
     Property,
@@ -45,10 +45,6 @@ def parse_balancer_params(
     variables: Variables, read_node_file: Callable[[str], bytes]
 ) -> tuple[BalancerParams, list[str]]:
     """Return the params and the warnings of a balancer. The variables have their prefix. Raises ValidationError."""
-    single_line = ("mod_jk_options", "mod_jk_status", "mod_jk_layout")
-    raise_errors(error for name in single_line for error in check_single_line(name, variables[name]))
-    for name in ("mod_jk_log_file", "mod_jk_request_log_format"):
-        check_quotable(name, variables[name])
     balancer = _check_worker_name("mod_jk_balancer", variables["mod_jk_balancer"])
     status_worker = _check_worker_name("mod_jk_status_worker", variables["mod_jk_status_worker"])
     if balancer == status_worker:

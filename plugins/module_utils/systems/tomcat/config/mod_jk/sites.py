@@ -14,13 +14,6 @@ from .mounts import parse_mount
 from .types import Mount, Site, Tls
 
 
-def check_quotable(where: str, *values: str) -> None:
-    """Raise ValidationError for a value that cannot stand between quotation marks in Apache's configuration."""
-    for value in values:
-        if re.search(r'[\x00-\x1f\x7f"]', value):
-            raise ValidationError(f"{where}: a value must not have quotation marks or control characters: {value!r}")
-
-
 def list_names(site: Site) -> list[str]:
     """Return the host names of a site."""
     return list_host_names(site["server_name"], site["server_aliases"])
@@ -40,7 +33,6 @@ def _check_tls(where: str, tls: Tls) -> None:
             raise ValidationError(f"{where}: tls needs either {name} or {name}_file")
         if text and "-----BEGIN" not in text:
             raise ValidationError(f"{where}: tls.{name} must be PEM text. For a file on the balancer, use {name}_file")
-        check_quotable(where, path)
     if tls.get("redirect_from_port") is True:
         raise ValidationError(f"{where}: tls.redirect_from_port is a port. Write 80")
 
@@ -59,7 +51,6 @@ def _complete_site(entry: Site) -> Site:
     site["address"] = (
         "*" if is_wildcard(entry["address"]) or entry["address"] == "_default_" else entry["address"].strip("[]")
     )
-    check_quotable(where, site["server_name"], site["document_root"], site["address"], *site["server_aliases"])
     site["tls"] = entry.get("tls") or Tls()
     site["port"] = entry.get("port") or (443 if _is_tls(site) else 80)
     site["mounts"] = [parse_mount(where, mount) for mount in entry["mounts"]]

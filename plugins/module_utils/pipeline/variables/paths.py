@@ -1,0 +1,32 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The path of a value names its variable and its keys, without the positions in lists: ``tomcat_instances.home``."""
+
+from __future__ import annotations
+
+import functools
+import re
+
+_SECRET = re.compile(
+    r"(?i)(passw(or)?ds?|secret|[._-](pass|pw))$|^(vault_|elasticsearch_keystore\.|pacemaker_secrets\.)"
+    r"|^(heartbeat|pacemaker)_\w*key$"
+)
+
+
+def matches(path: str, patterns: str) -> bool:
+    """Return whether a path fits one of the patterns, which blanks separate.
+
+    ``*`` stands for a part of one name, and ``**`` for any text. So does a ``*`` at the end.
+    """
+    return _compile(patterns).fullmatch(path) is not None
+
+
+@functools.cache
+def _compile(patterns: str) -> re.Pattern[str]:
+    expressions = (re.sub(r"\\\*(\\\*|$)", ".*", re.escape(pattern)) for pattern in patterns.split())
+    return re.compile("|".join(expressions).replace(r"\*", "[^.]*"), re.DOTALL)
+
+
+def is_secret(path: str) -> bool:
+    """Return whether the value at a path is a password or a key."""
+    return _SECRET.search(path) is not None
