@@ -208,3 +208,13 @@ def test_a_template_and_the_keys_are_set_up_once_and_removed(cluster: Cluster) -
         assert state["resources"]["report"]["active"]
     assert part.runs.behind("Record the state: template", PLAY).changed == ()
     assert_only_declared_resources(cluster, "template_removed")
+
+
+def test_a_removed_member_loses_its_secrets_or_the_run_names_them(cluster: Cluster) -> None:
+    cluster.play("leaving.yml")
+
+
+@pytest.mark.spoils_cluster
+def test_an_uninstall_fences_no_node_for_a_failed_stop(cluster: Cluster) -> None:
+    cluster.play("failed_stop.yml")
+    assert {node["power"] for node in cluster.lab.status()["nodes"].values()} == {"on"}

@@ -39,6 +39,11 @@ options:
       - It is used only for what the record of the node lacks.
     type: dict
     default: {}
+  more_files:
+    description: For V(secrets), patterns of files that go in addition to those of the record.
+    type: list
+    elements: str
+    default: []
   delete_data:
     description: Whether the data is deleted, too.
     type: bool
@@ -79,6 +84,8 @@ from ansible_collections.steadfast.ha.plugins.module_utils.node.types import Sta
 from ansible_collections.steadfast.ha.plugins.module_utils.node.uninstall import DIRECTORIES, plan_undo
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError, raise_errors
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.tools import Tools
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change import shutdown as pacemaker
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall import apply, record
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.old_versions import check_version
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.removal import Uninstall
@@ -99,10 +106,17 @@ def list_node_changes(uninstall: Uninstall) -> list[PlannedChange]:
     return plan_undo(_read_prerequisites(uninstall.run), uninstall.system, footprint, footprints) if footprint else []
 
 
+def _ends_pacemaker(uninstall: Uninstall) -> bool:
+    """An adopted cluster has no units in its footprint, and goes on."""
+    return uninstall.system == "pacemaker" and bool(uninstall.entry.footprint.units)
+
+
 def read_state(uninstall: Uninstall, declared: Footprint) -> UninstallState:
     """Return what an uninstall would do."""
     removal = uninstall.find_removal()
     errors = [*removal["errors"], *uninstall.check_other_clusters(declared)]
+    if _ends_pacemaker(uninstall):
+        errors += pacemaker.check_sbd(uninstall.run)
     problem = (
         f"this node was in a {uninstall.system} cluster before the first run of the role. Uninstall removes only what "
         "the roles have brought. Remove that cluster in the way it was installed"
@@ -133,21 +147,27 @@ def _read_prerequisites(run: Run) -> State:
     return State(**node_state.read_state(run, {}))  # type: ignore[typeddict-item]
 
 
-def run_step(run: Run, step: str, system: str, footprint: Footprint, deletes_data: bool) -> UninstallState | StepResult:
+def run_step(module: NodeModule, step: str) -> UninstallState | StepResult:
     """Return the result of the module. Raises HostError, ValidationError and OSError."""
+    run = module.run_in_english
+    system = module.params["system"]
+    footprint = Footprint(**module.params["footprint"])
     recorded = record.read_record()
     if step == "secrets":
         # No plan has read a node that has left.
         raise_errors(check_version(system, footprint))
         leaving = recorded.systems[system].footprint if system in recorded.systems else footprint
-        paths = apply.remove_secrets(run, system, leaving)
+        paths = apply.remove_secrets(run, system, leaving, module.params["more_files"])
         return {"changed": bool(paths), "paths": paths}
     if system not in recorded.systems and record.has_role_files(footprint):
         record.add_system(run, recorded, system, footprint)
     node_packages: dict[str, bool] = node_apply.read_record().get("packages", {}).get("wanted", {})
-    uninstall = Uninstall(run, recorded, system, deletes_data, node_packages)
+    uninstall = Uninstall(run, recorded, system, module.params["delete_data"], node_packages)
     if step == "read":
         return read_state(uninstall, footprint)
+    if step == "prepare" and _ends_pacemaker(uninstall):
+        for warning in pacemaker.end_resources(make_cli(module), uninstall.entry.footprint.units):
+            module.warn(warning)
     is_here = system in recorded.systems or system in recorded.leftovers
     if is_here:
         {"prepare": apply.prepare_stop, "stop": apply.stop_system, "remove": remove_system}[step](uninstall)
@@ -162,6 +182,7 @@ def main() -> None:
             "system": {"type": "str", "required": True},
             "step": {"type": "str", "choices": steps, "required": True},
             "footprint": {"type": "dict", "default": {}},
+            "more_files": {"type": "list", "elements": "str", "default": []},
             "delete_data": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
@@ -169,11 +190,9 @@ def main() -> None:
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
     os.umask(0o022)
-    params = module.params
-    step = "read" if module.check_mode else params["step"]
-    footprint = Footprint(**params["footprint"])
+    step = "read" if module.check_mode else module.params["step"]
     try:
-        module.exit_json(**run_step(module.run_in_english, step, params["system"], footprint, params["delete_data"]))
+        module.exit_json(**run_step(module, step))
     except (HostError, ValidationError, OSError) as error:
         advice = "" if step == "secrets" else ". Correct that, then run this again. It goes on where it has stopped."
         module.fail_json(msg=f"{error}{advice}")

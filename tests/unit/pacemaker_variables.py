@@ -59,7 +59,11 @@ def make_bare_state() -> dict[str, Any]:
         "units": {service: {"pid": 0, "is_enabled": False} for service in DEFAULT_LAYOUT["services"]},
         "stopped_helpers": {},
         "template_record": None,
-        "sbd": dict.fromkeys(("is_running", "is_enabled", "is_managed", "has_fence_device"), False),
+        "sbd": {
+            **dict.fromkeys(("is_running", "is_enabled", "is_managed", "has_fence_device"), False),
+            "disks": [],
+            "lost_disks": [],
+        },
         "fence_failures": {},
         "interfaces": {},
         "local": {},

@@ -45,7 +45,7 @@ _SETTLE_S = 3
 
 
 def prepare_stop(uninstall: Uninstall) -> None:
-    """Make sure that no node reacts to the stop of another one, and that a reboot starts nothing."""
+    """Note what has to run again afterwards, and make sure that a reboot starts nothing."""
     run = uninstall.run
     entry = uninstall.entry
     if not entry.is_stopping:
@@ -54,8 +54,6 @@ def prepare_stop(uninstall: Uninstall) -> None:
         entry.enabled += [unit for unit, was_enabled in entry.predecessors.items() if was_enabled]
         entry.is_stopping = True
         write_record(uninstall.record)
-    for command in entry.footprint.before_stop:
-        run(["timeout", "20", *command])
     for unit in uninstall.list_units([*entry.footprint.units, *entry.footprint.last_units]):
         run(["systemctl", "disable", unit])
 
@@ -230,20 +228,21 @@ def finish_uninstall(uninstall: Uninstall) -> None:
     remove_tree(get_copy_path(uninstall.system))
 
 
-def remove_secrets(run: Run, system: str, footprint: Footprint) -> list[str]:
+def remove_secrets(run: Run, system: str, footprint: Footprint, more_files: Sequence[str] = ()) -> list[str]:
     """Remove the secrets from a node that has left its cluster, and return their paths.
 
     Their copies go, too: a cluster that the role has taken over still has its former key.
     """
     if running := list_running(run, footprint.units):
         raise HostError(f"{running[0]} still runs there")
-    patterns = [pattern + suffix for pattern in footprint.secrets for suffix in ("", *DATED_SUFFIXES)]
-    paths = expand([*patterns, *(get_copy_path(system, pattern) for pattern in footprint.secrets)])
+    secrets = [*footprint.secrets, *more_files]
+    patterns = [pattern + suffix for pattern in secrets for suffix in ("", *DATED_SUFFIXES)]
+    paths = expand([*patterns, *(get_copy_path(system, pattern) for pattern in secrets)])
     for path in paths:
         remove_tree(path)
     for user in footprint.passwords:
         _set_password_hash(run, user, "!")
-    if foreign := expand(footprint.foreign_secrets):
+    if foreign := [path for path in expand(footprint.foreign_secrets) if any(walk_files([path]))]:
         raise HostError(f"the role removes only its own files, and did not write {', '.join(foreign)}")
     return paths
 

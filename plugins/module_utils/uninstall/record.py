@@ -90,6 +90,8 @@ def parse_record(text: Union[str, bytes]) -> Record:
         content = parse_stored(text or "{}", f"{RECORD_DIR}/record.json", _FORMAT)
         for entries in (content.get("systems", {}), content.get("leftovers", {})):
             for name, entry in entries.items():
+                # Up to 3.0.0, Pacemaker had its commands here.
+                entry["footprint"].pop("before_stop", None)
                 entries[name] = Entry(**{**entry, "footprint": Footprint(**entry["footprint"])})
         record = Record(**content)
     except (ValueError, TypeError, KeyError, AttributeError) as error:
@@ -248,7 +250,7 @@ def add_system(run: Run, record: Record, system: str, footprint: Footprint) -> l
     added["backups"] += [path for path in list_filled(new.data) if path in existing]
     entry.is_stopping = False
     # A former VIP may be an address of the machine by now.
-    current = {key: declared[key] for key in ("addresses", "members", "before_stop", "needs", "notes")}
+    current = {key: declared[key] for key in ("addresses", "members", "needs", "notes")}
     entry.footprint = Footprint(**{**{key: [*known[key], *added[key]] for key in known}, **current})
     if not entry.is_late:
         for path in expand(new.kernel_settings):

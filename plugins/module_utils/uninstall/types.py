@@ -20,8 +20,6 @@ RETURN_NOTE = (
 class Footprint:
     """All that a system may bring to a node. Paths and units can be patterns. What the node had before stays."""
 
-    #: Commands for all nodes, before any unit stops. They may fail: the cluster may be broken.
-    before_stop: Sequence[Sequence[str]] = ()
     #: in the order in which they stop
     units: Sequence[str] = ()
     #: These stop after ``units`` have stopped on all nodes.

@@ -3,11 +3,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # For cluster_hosts: hosts that have left the cluster, and are stopped.
+# A system may give cluster_secrets (more files that go) and cluster_advice (what to replace if a host keeps them).
 - name: Remove the secrets from nodes that have left the cluster
   steadfast.ha.cluster_uninstall:
     system: "{{ __cluster_stage.system }}"
     step: secrets
     footprint: "{{ __cluster_plan.footprints[inventory_hostname] }}"
+    more_files: "{{ cluster_secrets | default([]) }}"
   delegate_to: "{{ item }}"
   loop: "{{ cluster_hosts }}"
   register: __cluster_secrets
@@ -20,7 +22,7 @@
   ansible.builtin.debug:
     msg: >-
       WARNING: {{ item.item }} has left the cluster, and still has its secrets ({{ item.msg | default('the module has failed') | trim }}).
-      Replace them with steadfast.ha.{{ __cluster_stage.system }}_rotate{{
+      {{ cluster_advice | default('Replace them with steadfast.ha.' ~ __cluster_stage.system ~ '_rotate') }}{{
       ' -e ha_secrets=ca, and then with -e ha_secrets=password' if __cluster_stage.system == 'elasticsearch' else '' }}.
   loop: "{{ __cluster_secrets.results | default([]) | rejectattr('paths', 'defined') | list }}"
   loop_control:

@@ -20,6 +20,8 @@
       ansible.builtin.include_tasks: ../../cluster/tasks/remove_secrets.yml
       vars:
         cluster_hosts: "{{ __pacemaker_hosts.remove }}"
+        cluster_secrets: "{{ __cluster_plan.details.leaving.secrets }}"
+        cluster_advice: "{{ __cluster_plan.details.leaving.advice }}"
 
     # A node that Ansible cannot reach may still run.
     - name: Wait until the cluster sees the former members as offline

@@ -201,7 +201,7 @@ def test_only_the_resource_that_cannot_be_declared_is_left_alone(operation: str)
 
 def test_the_uninstall_of_an_adopted_cluster_stops_nothing() -> None:
     footprint = uninstall.describe_footprint({}, make_run(adopted=True).parse_params("node1"), None)
-    assert [*footprint.units, *footprint.last_units, *footprint.before_stop, *footprint.package_paths] == []
+    assert [*footprint.units, *footprint.last_units, *footprint.package_paths] == []
 
 
 @pytest.mark.parametrize(("token", "units", "is_refused"), [(3000, [], False), (4000, [], True), (3000, ["a"], True)])

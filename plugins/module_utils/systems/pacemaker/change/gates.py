@@ -95,6 +95,12 @@ SBD_CHANGE_UNSAFE = Gate(
     "A node would be reset, or count as fenced while it runs",
     "always",
 )
+SBD_MAY_RESET = Gate(
+    "sbd-may-reset",
+    "Pacemaker would stop on a node that has lost the disks of SBD",
+    "sbd may reset that node, with all that runs there",
+    "consent",
+)
 VERB_WITHOUT_QUORUM = Gate("verb-without-quorum", "The node has no quorum", "No resource can move", "always")
 NO_HAND_OVER = Gate(
     "no-hand-over",
@@ -124,6 +130,7 @@ GATES = (
     SBD_DISK_UNUSABLE,
     SBD_DISK_UNPROVEN,
     SBD_CHANGE_UNSAFE,
+    SBD_MAY_RESET,
     *endings.GATES,
     NEW_CHECK_FAILS,
     MISSPELT_OPTION,

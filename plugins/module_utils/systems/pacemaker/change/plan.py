@@ -16,12 +16,13 @@ from ..config.cib.elements import list_primitives
 from ..config.cib.near_misses import find_near_misses
 from ..config.cib.template import parse_template
 from ..config.keys import list_key_warnings, refuse_replaced_keys
+from ..config.leaving import LeavingDetails, describe_leaving, list_foreign_keys
 from ..config.nodes import list_resources_on
 from ..read.cluster import describe_cluster
 from ..rules.node import KINDS
 from ..types import PacemakerCluster
 from .preconditions import ClusterChange, check_preconditions
-from .sbd_plan import check_quorum_stays, plan_sbd
+from .sbd_plan import check_quorum_stays, plan_sbd, refuse_stops_without_disks
 
 
 class Phase(enum.Enum):
@@ -61,6 +62,8 @@ class SbdDetails(TypedDict):
 
     blank_disks: list[int]
     outdated_disks: dict[str, str]
+    #: whether a node has lost its disks, so that sbd must not run for long without Pacemaker
+    stops_with_pacemaker: bool
 
 
 class Details(TypedDict):
@@ -73,6 +76,7 @@ class Details(TypedDict):
     waits_for_join: bool
     pushes_cib: bool
     sbd: SbdDetails
+    leaving: LeavingDetails
 
 
 def plan_change(cluster: PacemakerCluster) -> Plan:
@@ -114,6 +118,10 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
     if not is_cluster_stopped:
         steps += _plan_cib(change)
     hosts = {phase: [step.node for other, step in steps if other is phase] for phase in Phase}
+    stopping = {host for phase in (Phase.RESET, Phase.STOP) for host in hosts[phase]}
+    stopping |= {host for host, services in restarts.items() if "pacemaker" in services}
+    resets = refuse_stops_without_disks(cluster, stopping)
+    require_acceptance(resets, cluster.request.acceptance)
     waits_for_join = any(hosts[phase] for phase in (Phase.START, Phase.RELOAD, Phase.MAINTENANCE_OFF))
     # A node that has joined gets its attributes.
     pushes_cib = bool(hosts[Phase.CIB] or hosts[Phase.START]) and not is_cluster_stopped
@@ -134,10 +142,13 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
             joined=joined,
             waits_for_join=waits_for_join,
             pushes_cib=pushes_cib,
-            sbd=SbdDetails(blank_disks=sbd.blank_disks, outdated_disks=sbd.outdated_disks),
+            sbd=SbdDetails(
+                blank_disks=sbd.blank_disks, outdated_disks=sbd.outdated_disks, stops_with_pacemaker=bool(resets)
+            ),
+            leaving=describe_leaving(config, change.state),
         ),
         expected={host: {"expected_nodes": joined["expected_nodes"]} for host in cluster.configs if has_stopped_node},
-        findings=findings,
+        findings=[*findings, *resets],
         warnings=[*_list_warnings(change), *list_key_warnings(config["keys"])],
         new_hosts=[
             host
@@ -244,7 +255,7 @@ def _plan_node_removals(change: ClusterChange) -> Iterator[_PhaseStep]:
         if change.may_stop(node["host"]):
             resources = ", ".join(list_resources_on(change.state, node["name"]))
             clients = f"{resources} moves" if resources else "nothing"
-            yield Phase.REMOVE, Step(node["host"], "stop, and set its files aside", reason, clients)
+            yield Phase.REMOVE, Step(node["host"], "stop, and remove its keys and its CIB", reason, clients)
         yield Phase.CIB, Step(change.coordinator, f"remove {node['name']} from the CIB", reason)
 
 
@@ -302,7 +313,16 @@ def _list_warnings(change: ClusterChange) -> Iterator[str]:
     """Yield the warnings of a plan: nodes that are renamed or absent, and resources that run twice."""
     for node in change.config["change"]["removed_nodes"]:
         if not change.may_stop(node["host"]):
-            yield f"{node['name']} is not touched, and keeps its secrets. Run steadfast.ha.pacemaker_rotate"
+            advice = describe_leaving(change.config, change.state)["advice"]
+            yield f"{node['name']} is not touched, and keeps its secrets. {advice}"
+            continue
+        if change.state["cib"]["secrets"]:
+            yield f"{node['name']} also loses pacemaker.log, which has the passwords of the CIB. Its journal stays"
+        if foreign := list_foreign_keys(change.state):
+            yield (
+                f"{node['name']} keeps your own files for the fence devices, and can switch the members off with them. "
+                f"Remove them there, or replace these logins: {', '.join(foreign)}"
+            )
     cluster = change.cluster
     changes = {host: config["change"] for host, config in cluster.configs.items()}
     changing = [host for host, entry in changes.items() if entry["action"] != "none" or entry["service_changes"]]

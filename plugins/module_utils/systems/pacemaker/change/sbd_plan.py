@@ -11,6 +11,7 @@ from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
 from ....pipeline.errors import raise_errors, shorten_reasons
 from ....pipeline.plan import Step
+from ..config.sbd.disks import describe_reset_danger, needs_pacemaker
 from ..config.sbd.fencing import DISK_DEVICE, compute_message_timeout
 from ..config.sbd.types import Disk, Header
 from ..types import PacemakerCluster
@@ -126,6 +127,16 @@ def check_quorum_stays(
             text = f"The other nodes have no quorum while {host} restarts, and SBD would reset them"
             findings.append(gates.SBD_CHANGE_UNSAFE.refuse("", text, "Add a vote or a disk first", subject=host))
     return findings
+
+
+def refuse_stops_without_disks(cluster: PacemakerCluster, hosts: Collection[str]) -> list[Finding]:
+    """Return a refusal for each of these hosts on which sbd depends on the Pacemaker that would stop."""
+    remedy = "Bring the disks back first. If they are gone for good, choose a time at which a reset does no harm"
+    return [
+        gates.SBD_MAY_RESET.refuse(host, describe_reset_danger(state["sbd"]), remedy)
+        for host, state in cluster.states.items()
+        if host in hosts and needs_pacemaker(state["sbd"])
+    ]
 
 
 def _plan_disks(cluster: PacemakerCluster, coordinator: str, plan: SbdPlan) -> None:

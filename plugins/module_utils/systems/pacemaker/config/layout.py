@@ -64,6 +64,8 @@ LINK_FENCE_AGENT_PATH = f"{FENCE_AGENT_DIR}/fence_steadfast_link"
 START_GUARD_PATH = f"{FENCE_AGENT_DIR}/steadfast-pacemaker-guard"
 REMOTE_KEY_PATH = "/etc/pacemaker/authkey"
 FENCE_XVM_KEY_PATH = "/etc/cluster/fence_xvm.key"
+#: Where else Pacemaker writes the passwords of a CIB: cibsecret, its log, which has each change, and its black box.
+CIB_TRACES = ("/var/lib/pacemaker/lrm/secrets", f"{DEFAULT_LOG_PATH}*", "/var/lib/pacemaker/blackbox/*")
 #: see ``template_record``
 TEMPLATE_RECORD_PATH = "/var/lib/steadfast-pacemaker/template.json"
 #: see start_guard.py of the role
@@ -108,6 +110,21 @@ def get_cib_path(layout: Layout) -> str:
 def get_pcs_tokens_path(layout: Layout) -> str:
     """Return the file in which pcs keeps its tokens for the other nodes."""
     return f"{layout['pcsd_dir']}/known-hosts"
+
+
+def list_cluster_secrets(layout: Layout) -> list[str]:
+    """Return patterns for the files with secrets that each member has."""
+    return [
+        get_key_path(layout),
+        get_pcs_tokens_path(layout),
+        f"{layout['pcsd_dir']}/pcs_users.conf",
+        f"{layout['config_dir']}/qdevice/net/nssdb*",
+        # The CIB has the passwords of fence devices. The scheduler and crm_shadow keep copies of it.
+        f"{layout['cib_dir']}/cib*",
+        f"{layout['cib_dir']}/shadow.*",
+        f"{layout['cib_dir']}.2*",
+        "/var/lib/pacemaker/pengine/pe-*",
+    ]
 
 
 def complete_layout(values: Mapping[str, Any]) -> Layout:

@@ -139,6 +139,10 @@ class CibSummary(TypedDict):
     has_paf: bool
     #: whether it has a remote node, a guest node, or a bundle with a primitive
     uses_remote_key: bool
+    #: primitive or alert -> the names of its secret parameters
+    secrets: dict[str, list[str]]
+    #: the files with which a node logs in at the fence devices
+    fence_key_files: list[str]
     #: see ``databases.list_unguarded``
     unguarded_databases: list[str]
     #: [resource, node, count] for each fail count

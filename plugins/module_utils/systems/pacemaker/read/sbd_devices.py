@@ -27,6 +27,8 @@ _MAGIC = b"SBD_SBD_"
 _SECTORS = 511
 #: More than that, also with sectors of 4 KiB.
 _READ_BYTES = 4 << 20
+#: sbd gives a disk up after 3 s by default.
+_READ_TIMEOUT_S = 5
 #: /dev/watchdog, which is a second name of /dev/watchdog0
 _FIRST_WATCHDOG = os.makedev(10, 130)
 
@@ -84,6 +86,15 @@ def read_disk(run: Run, path: str, configured: Collection[str] = ()) -> Disk:
         obstacle=obstacle,
         is_configured=os.path.realpath(path) in map(os.path.realpath, configured),
     )
+
+
+def has_readable_header(run: Run, path: str) -> bool:
+    """Return whether a disk answers in time, and begins as one of SBD does.
+
+    A read of a disk that stalls cannot be ended. So dd does it, and gets no pipe for which this process would wait.
+    """
+    script = f'dd if="$0" iflag=direct bs=4096 count=1 2>/dev/null </dev/null | head -c {len(_MAGIC)}'
+    return run(["timeout", "--signal=KILL", str(_READ_TIMEOUT_S), "sh", "-c", script, path])[1] == _MAGIC.decode()
 
 
 def _read_start(path: str) -> bytes:

@@ -127,7 +127,7 @@ def _read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
         "ActiveEnterTimestamp",
         "InactiveEnterTimestamp",
     )
-    sbd = read_sbd_state(by_name.pop(SBD_UNIT, {}), cib)
+    sbd = read_sbd_state(cli.run, by_name.pop(SBD_UNIT, {}), cib)
     units = {service: by_name.get(name, {}) for service, name in layout["services"].items()}
     links = network.read_links(cli.run)
     resources = [] if cib is None else cib.findall("configuration/resources/*")

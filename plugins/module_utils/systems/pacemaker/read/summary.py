@@ -10,7 +10,14 @@ from typing import Optional
 from xml.etree.ElementTree import Element
 
 from ..config.cib.describe import format_configuration
-from ..config.cib.elements import find_dependencies, get_id, is_move_constraint, make_empty_cib, read_pairs
+from ..config.cib.elements import (
+    find_dependencies,
+    find_secret_names,
+    get_id,
+    is_move_constraint,
+    make_empty_cib,
+    read_pairs,
+)
 from ..config.cib.existing import (
     is_in_run_maintenance,
     list_fencing_ids,
@@ -22,8 +29,12 @@ from ..config.cib.fencing import WATCHDOG_TIMEOUTS, list_first_devices, read_del
 from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
 from ..config.cib.schema import parse_boolean, parse_duration_ms
 from ..config.databases import PAF, list_unguarded
+from ..config.layout import FENCE_XVM_KEY_PATH
 from ..config.status import CibSummary, Scores
 from .group_agents import list_agents
+
+#: the parameters of fence agents that name a file with a login
+_KEY_FILE = re.compile(r"(token|identity|key|credentials?)_?file|(snmp_priv_)?passw(or)?d_script|serviceaccount|openrc")
 
 
 def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
@@ -57,10 +68,25 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
         promotion_scores=read_promotion_scores(cib),
         has_paf=bool(cib.findall(f"configuration/resources//primitive[@type='{PAF}']")),
         uses_remote_key=uses_remote_key(cib),
+        secrets=find_secret_names(cib),
+        fence_key_files=_list_fence_key_files(cib),
         unguarded_databases=list_unguarded(cib),
         fail_counts=_list_fail_counts(cib),
         in_run_maintenance=is_in_run_maintenance(cib),
     )
+
+
+def _list_fence_key_files(cib: Element) -> list[str]:
+    paths = set()
+    for device in cib.findall("configuration/resources//primitive[@class='stonith']"):
+        parameters = read_pairs(device, "instance_attributes")
+        if device.get("type") == "fence_xvm":
+            parameters.setdefault("key_file", FENCE_XVM_KEY_PATH)
+        # A script may have a password as its argument.
+        paths |= {
+            value.split()[0] for name, value in parameters.items() if _KEY_FILE.fullmatch(name) and value[:1] == "/"
+        }
+    return sorted(paths)
 
 
 def find_missing_tickets(cib: Element) -> dict[str, str]:

@@ -4,10 +4,12 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterator, Sequence
 
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Rule
+from ..config.sbd.disks import can_send_message
 from ..types import PacemakerRule, State
 from .node import OnEachNode
 
@@ -22,6 +24,18 @@ def _find_missing_sbd(state: State) -> Iterator[Finding]:
         yield Finding("", "sbd runs, but will not start with corosync the next time", remedy="systemctl enable sbd")
 
 
+def _find_lost_disks(state: State) -> Iterator[Finding]:
+    sbd = state["sbd"]
+    for path in sbd["lost_disks"]:
+        yield Finding(
+            "",
+            f"sbd cannot read its header on {path}",
+            subject=path,
+            command=f"sbd -d {shlex.quote(path)} dump",
+            level="medium" if can_send_message(sbd) else None,
+        )
+
+
 RULES: Sequence[PacemakerRule] = (
     Rule(
         "sbd-not-running",
@@ -32,6 +46,17 @@ RULES: Sequence[PacemakerRule] = (
         title="A node does not run sbd",
         consequence="It counts as fenced while it runs on",
         remedy="Run the role with pacemaker_sbd_enabled. Or enable sbd, and restart corosync on that node",
+        source="sbd(8)",
+    ),
+    Rule(
+        "sbd-disk-lost",
+        "high",
+        "failover",
+        needs=["runtime"],
+        check=OnEachNode("fencing", _find_lost_disks),
+        title="A disk of SBD is gone, stalls, or has lost its header",
+        consequence="Without most of its disks, a node fences no other one, and may be reset when Pacemaker stops",
+        remedy="Bring the disk back, and do not stop Pacemaker until then",
         source="sbd(8)",
     ),
 )

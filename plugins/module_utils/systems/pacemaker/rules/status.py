@@ -109,8 +109,7 @@ def find_fail_counts(state: State) -> Iterator[Finding]:
 
 def _find_disabled_fencing(state: State) -> Iterator[Finding]:
     if state["expectation"]["wants_fencing"] and not state["fencing"]["enabled"]:
-        text = "fencing is switched off (stonith-enabled): a node that fails is not fenced"
-        yield Finding("", text, command="crm_attribute --name stonith-enabled --update true")
+        yield Finding("", "fencing is switched off (stonith-enabled or fencing-enabled): a failed node is not fenced")
 
 
 def describe_unfenced_node(name: str) -> Finding:
@@ -281,7 +280,7 @@ RULES: Sequence[PacemakerRule] = (
         check=OnEachNode("fencing", _find_disabled_fencing, is_for_cluster=True),
         title="Fencing is off, although the variables have it on",
         consequence="After a split or a hang, two nodes run the same resource",
-        remedy="Switch it on again",
+        remedy="Run steadfast.ha.pacemaker, which switches it on again",
         source=MANUAL,
     ),
     Rule(

@@ -18,6 +18,7 @@ from ....pipeline.refusal import require_acceptance
 from ..change import gates
 from ..change.plan import Details, plan_change
 from ..change.preconditions import ClusterChange
+from ..change.sbd_plan import refuse_stops_without_disks
 from ..config.corosync.parser import index_nodes
 from ..config.databases import list_promoted
 from ..config.nodes import get_own_name, list_available_nodes, list_resources_on
@@ -68,9 +69,8 @@ def plan_restart(cluster: PacemakerCluster) -> Plan:
     order.sort(key=lambda host: bool(list_promoted(cluster.states[host], get_own_name(cluster.states[host]))))
     changes = {host: cluster.configs[host]["change"]["reasons"] for host in order}
     vip_verbs.require_no_pending_changes(_SYSTEM, changes)
-    require_acceptance(
-        [finding for host in order for finding in _check_quorum_without(cluster, host)], cluster.request.acceptance
-    )
+    findings = [finding for host in order for finding in _check_quorum_without(cluster, host)]
+    require_acceptance([*findings, *refuse_stops_without_disks(cluster, order)], cluster.request.acceptance)
     expected = _build_expected(cluster.states[order[0]])
     has_primary = any(clone["promoted"] for clone in cluster.states[order[0]]["clones"].values())
     turn = {"expected": expected, "needs_replica": has_primary and gates.is_replica_needed(cluster.request.acceptance)}

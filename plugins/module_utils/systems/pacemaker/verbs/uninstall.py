@@ -16,7 +16,6 @@ from ..types import Config, Params
 
 _QNETD_NOTE = "qnetd is removed, too, if the role has installed it and it serves no other cluster"
 _SBD_NOTE = "the disks of SBD keep their header"
-_SET_PROPERTY = ["crm_attribute", "--type=crm_config"]
 
 
 def describe_footprint(_variables: object, params: Params, config: Optional[Config]) -> Footprint:
@@ -51,11 +50,6 @@ def describe_footprint(_variables: object, params: Params, config: Optional[Conf
             notes=["the cluster was adopted. It gets its former files, and goes on with its present CIB, key and SBD"],
         )
     return Footprint(
-        # In this order: without fencing, the resources of a lost node would start a second time.
-        before_stop=[
-            [*_SET_PROPERTY, "--name=stop-all-resources", "--update=true"],
-            [*_SET_PROPERTY, "--name=stonith-enabled", "--update=false"],
-        ],
         units=[services["pacemaker"]],
         # No Pacemaker may see that a node is lost.
         last_units=[*(services[name] for name in ("qdevice", "corosync", "pcsd")), "pcsd-ruby.service"],
@@ -70,18 +64,7 @@ def describe_footprint(_variables: object, params: Params, config: Optional[Conf
             *(sbd_files.list_paths(params) if params["sbd_enabled"] else []),
             f"{layout['config_dir']}/qdevice/net/qnetd.crt",
         ],
-        secrets=[
-            paths.get_key_path(layout),
-            *keys,
-            *(f"{path}.2???????T??????" for path in keys),
-            paths.get_pcs_tokens_path(layout),
-            f"{layout['pcsd_dir']}/pcs_users.conf",
-            f"{layout['config_dir']}/qdevice/net/nssdb*",
-            # The CIB has the passwords of fence devices, and the scheduler keeps copies of it.
-            f"{cib_dir}/cib*",
-            f"{cib_dir}.2*",
-            "/var/lib/pacemaker/pengine/pe-*",
-        ],
+        secrets=[*paths.list_cluster_secrets(layout), *keys, *(f"{path}.2???????T??????" for path in keys)],
         package_paths=[
             "/var/lib/heartbeat/log_daemon",
             # the copy of the package's own settings

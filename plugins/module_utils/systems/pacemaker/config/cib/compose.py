@@ -20,7 +20,8 @@ from .existing import ExistingObjects
 from .group_agents import add_group_agents, find_unused_agents
 from .link_monitors import add_link_monitors, find_unused_monitors
 from .resources import AgentInputs, build_resources
-from .schema import FENCING_SWITCHES, PROPERTIES, READ_ONLY_PROPERTIES
+from .reuse_ids import is_equivalent
+from .schema import FENCING_SWITCHES, PROPERTIES, READ_ONLY_PROPERTIES, RENAMED_PROPERTIES
 from .template import CibTemplate, parse_template
 from .types import Configuration, Pairs, Secrets
 
@@ -153,7 +154,7 @@ def compose_cib(
         if resource.get("class") == "stonith":
             devices[name] = fencing.read_targets(resource)
     devices = {name: targets for name, targets in devices.items() if name not in absent}
-    properties = _add_sets(_compose_properties(configuration), template, "crm_config")
+    properties = _add_sets(_compose_properties(configuration, existing), template, "crm_config")
     fence_levels = sections.build_fence_levels(configuration, devices, index.nodes)
     fence_levels += template.list_objects("fencing-topology")
     if properties.declared["stonith-enabled"] == "true":
@@ -204,14 +205,26 @@ def _add_sets(pairs: DesiredPairs, template: CibTemplate, section: str) -> Desir
     return result
 
 
-def _compose_properties(configuration: Configuration) -> DesiredPairs:
+def _compose_properties(configuration: Configuration, existing: ExistingObjects) -> DesiredPairs:
     """Return the declared and the default cluster properties, with stonith-enabled. Raises ValidationError."""
     consent = configuration.get("without_fencing") or ""
     if consent not in ("", WITHOUT_FENCING):
         raise ValidationError(f"pacemaker_without_fencing: must be exactly {WITHOUT_FENCING!r}, not {consent!r}")
     declared = _convert_properties("pacemaker_properties", configuration.get("properties"))
     defaults = _convert_properties("pacemaker_default_properties", configuration.get("default_properties"))
-    return DesiredPairs(defaults, {**declared, "stonith-enabled": "false" if consent else "true"})
+    declared["stonith-enabled"] = "false" if consent else "true"
+    return DesiredPairs(defaults, _add_other_names(declared, existing.properties))
+
+
+def _add_other_names(declared: Mapping[str, str], present: Collection[str]) -> dict[str, str]:
+    """Return properties that mean the same to each version of Pacemaker. Raises ValidationError."""
+    result = dict(declared)
+    for old, new in RENAMED_PROPERTIES.items():
+        if new in declared and not is_equivalent(old, result.setdefault(old, declared[new]), declared[new]):
+            raise ValidationError(f"pacemaker_properties: {old} and {new} are the same option. Remove one of them")
+        if old in declared and new in present:
+            result.setdefault(new, declared[old])
+    return result
 
 
 def _convert_properties(variable: str, properties: Optional[Pairs]) -> dict[str, str]:

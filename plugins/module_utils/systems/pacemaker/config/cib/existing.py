@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from xml.etree.ElementTree import Element
@@ -20,6 +21,7 @@ from .elements import (
     read_agent_name,
     read_pairs,
 )
+from .schema import RENAMED_IN, RENAMED_PROPERTIES
 
 #: the id of the property maintenance-mode if a run of the role has set it
 RUN_MAINTENANCE_ID = "steadfast-maintenance-mode"
@@ -86,9 +88,19 @@ def find_existing_objects(cib: Element) -> ExistingObjects:
 
 
 def read_properties(cib: Element) -> dict[str, str]:
-    """Return the cluster properties of a CIB."""
+    """Return the cluster properties of a CIB. See ``drop_ignored_properties``."""
     pairs = [pair for entry in list_section_sets(cib, "crm_config") for pair in entry.findall("nvpair")]
-    return {pair.get("name", ""): pair.get("value", "") for pair in reversed(pairs)}
+    return drop_ignored_properties({pair.get("name", ""): pair.get("value", "") for pair in reversed(pairs)})
+
+
+def drop_ignored_properties(properties: Mapping[str, str]) -> dict[str, str]:
+    """Return properties without the new names that the coordinator does not know, or else the old ones that lose."""
+    version = re.match(r"(\d+)\.(\d+)\.(\d+)", properties.get("dc-version", ""))
+    if version and tuple(map(int, version.groups())) < RENAMED_IN:
+        ignored = set(RENAMED_PROPERTIES.values())
+    else:
+        ignored = {old for old, new in RENAMED_PROPERTIES.items() if new in properties}
+    return {name: value for name, value in properties.items() if name not in ignored}
 
 
 def is_in_run_maintenance(cib: Element) -> bool:

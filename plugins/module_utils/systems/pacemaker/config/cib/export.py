@@ -27,12 +27,13 @@ from .elements import (
     read_agent_name,
     read_pairs,
 )
-from .existing import find_existing_objects
+from .existing import drop_ignored_properties, find_existing_objects
 from .export_constraints import export_colocation, export_location, export_order, read_role
 from .merge import Scope, merge_cib
 from .near_misses import describe_near_miss
 from .schema import (
     CLONE_META,
+    FENCING_SWITCHES,
     META,
     OPERATION_DEFAULTS,
     PROPERTIES,
@@ -131,7 +132,7 @@ class Export:
         except ValidationError as error:
             return f"it would be refused: {error}"
         # A part has no fence devices, so it was composed without fencing.
-        others = [change for change in changes if get_object_id(change.label) != "stonith-enabled"]
+        others = [change for change in changes if get_object_id(change.label) not in FENCING_SWITCHES]
         return "; ".join(f"a run {change.message}" for change in others)
 
     def _report(self, object_id: str, message: str) -> None:
@@ -158,7 +159,7 @@ class Export:
                 self.not_expressible.append(change.label)
 
     def _export_properties(self) -> None:
-        properties = self._read_section("crm_config")
+        properties = drop_ignored_properties(self._read_section("crm_config"))
         if parse_boolean(properties.pop("fencing-enabled", properties.pop("stonith-enabled", None))) is False:
             self.configuration["without_fencing"] = WITHOUT_FENCING
             self.warnings.append(

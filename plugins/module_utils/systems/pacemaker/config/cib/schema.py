@@ -11,10 +11,22 @@ import re
 from collections.abc import Mapping
 from typing import Optional
 
-PROPERTIES = frozenset(
+RENAMED_IN = (3, 0, 2)
+#: Old name -> the name since that version of Pacemaker. There the new one wins, and older versions ignore it.
+RENAMED_PROPERTIES = {
+    "stonith-enabled": "fencing-enabled",
+    "stonith-action": "fencing-action",
+    "stonith-timeout": "fencing-timeout",
+    "stonith-watchdog-timeout": "fencing-watchdog-timeout",
+    "stonith-max-attempts": "fencing-max-attempts",
+    "fence-reaction": "fencing-reaction",
+    "stop-orphan-resources": "stop-removed-resources",
+    "stop-orphan-actions": "cancel-removed-actions",
+}
+PROPERTIES = frozenset(RENAMED_PROPERTIES.values()) | frozenset(
     "batch-limit cluster-delay cluster-infrastructure cluster-ipc-limit cluster-name cluster-recheck-interval "
     "concurrent-fencing dc-deadtime dc-version election-timeout enable-acl enable-startup-probes fence-reaction "
-    "fencing-watchdog-timeout have-watchdog join-finalization-timeout join-integration-timeout last-lrm-refresh "
+    "fence-remote-without-quorum have-watchdog join-finalization-timeout join-integration-timeout last-lrm-refresh "
     "load-threshold maintenance-mode migration-limit no-quorum-policy node-action-limit node-health-base "
     "node-health-green node-health-red node-health-strategy node-health-yellow node-pending-timeout "
     "pe-error-series-max pe-input-series-max pe-warn-series-max placement-strategy priority-fencing-delay "
@@ -26,7 +38,7 @@ PROPERTIES = frozenset(
 READ_ONLY_PROPERTIES = frozenset(
     "cluster-infrastructure cluster-name dc-version have-watchdog last-lrm-refresh".split()
 )
-#: The role sets the first. Newer versions of Pacemaker also read the second.
+#: The role sets these.
 FENCING_SWITCHES = frozenset(("stonith-enabled", "fencing-enabled"))
 #: properties and meta attributes that operators switch by hand
 SWITCHED_PROPERTIES = frozenset(("maintenance-mode", "stop-all-resources"))

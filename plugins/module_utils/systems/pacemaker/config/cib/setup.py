@@ -10,7 +10,7 @@ from xml.etree.ElementTree import Element
 from ..corosync.parser import Keys, list_nodes
 from .elements import Primitive, list_primitives, read_pairs
 from .existing import read_properties
-from .schema import parse_boolean
+from .schema import RENAMED_PROPERTIES, parse_boolean
 
 
 @dataclass(frozen=True)
@@ -45,8 +45,7 @@ class Setup:
     def is_disabled(self, name: str) -> bool:
         """Return whether a cluster property is set to false."""
         properties = read_properties(self.cib)
-        # Newer versions of Pacemaker have fencing-enabled for stonith-enabled.
-        return parse_boolean(properties.get(name.replace("stonith-", "fencing-"), properties.get(name))) is False
+        return parse_boolean(properties.get(RENAMED_PROPERTIES.get(name, name), properties.get(name))) is False
 
     def read_defaults(self, section: str) -> dict[str, str]:
         """Return the pairs of rsc_defaults or op_defaults."""

@@ -25,6 +25,10 @@ class SbdState(TypedDict):
     is_managed: bool
     #: whether the CIB has a device with the agent fence_sbd
     has_fence_device: bool
+    #: the disks in its settings, while it runs
+    disks: list[str]
+    #: those that are gone, stall, or have no header
+    lost_disks: list[str]
 
 
 class UnitValues(TypedDict):
