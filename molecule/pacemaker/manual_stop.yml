@@ -43,3 +43,7 @@
           cibadmin --delete-all --force --xpath '//rsc_location[@rsc="web"][@node]'
       - {name: Verify with that rule, playbook: pacemaker_verify, fails: true, prints: "node1: if node1 fails, no other node may run web"}
       - {name: Remove the rule, with: {pacemaker_absent: [uplink]}, prints: "node2, node3 are ready to take over"}
+      - {name: Ban the fence device from two nodes, at: node1, shell: pcs constraint location power avoids node2 node3; crm_resource --wait}
+      - {name: Verify with that ban, playbook: pacemaker_verify, fails: true, prints: "cannot fence node1: power does not know that name, or may not run"}
+      - {name: Remove that ban, at: node1, shell: "cibadmin --delete-all --force --xpath '//rsc_location[@rsc=\"power\"]'; crm_resource --wait"}
+      - {name: Verify the cluster, playbook: pacemaker_verify}

@@ -257,6 +257,7 @@ EXAMPLES: dict[str, Example] = {
     "template-resource-missing": example(
         on_all=lambda state: state.update(template_record={"serial": 1, "resources": ["report"], "unmanaged": []})
     ),
+    "sbd-disk-lost": example(on_second=put("sbd", disks=["/dev/a"], lost_disks=["/dev/a"])),
     "sbd-not-running": example(on_second=put("sbd", is_managed=True)),
     "resource-unhealthy": example(on_all=put("resources/web-server", failed=True)),
     "clone-incomplete": example(

@@ -359,3 +359,18 @@ def test_a_second_cluster_of_the_system_stops_the_uninstall_and_a_former_instanc
     machine.running.add("shop@1.service")
     [error] = machine.open().check_other_clusters(declared)
     assert "--now shop@1.service. " in error
+
+
+def test_a_node_that_leaves_also_loses_the_secrets_that_its_record_lacks(machine: Machine) -> None:
+    footprint = replace(machine.record(secrets=["key"]), foreign_secrets=[str(machine.root / "copies")])
+    machine.write({"key": "1", "copies/cib": "1", "conf": ""})
+    apply.remove_secrets(machine.run, "web", footprint, [str(machine.root / "copies/*")])
+    assert set(machine.read()) == {"conf"}
+
+
+def test_a_record_of_a_newer_version_is_refused(machine: Machine) -> None:
+    machine.record(units=["web.service"])
+    path = Path(record.RECORD_DIR, "record.json")
+    path.write_text(json.dumps({**json.loads(path.read_text()), "format": record.FORMAT + 1}))
+    with pytest.raises(HostError, match="a newer version"):
+        record.read_record()

@@ -106,11 +106,21 @@ def check_parameters(path: str, agent: Agent, parameters: Mapping[str, str], imp
         if name not in agent.parameters:
             raise ValidationError(f"{path}: {agent.name} has no parameter {suggest(name, sorted(agent.parameters))}")
         _check_parameter_type(f"{path}.{name}", agent.parameters[name], value)
+        if agent.is_fence_agent:
+            _check_fence_parameter(f"{path}.{name}", agent.parameters[name], value)
     present = {*parameters, *implied}
     present.update(*(aliases for aliases in _ALIASES if aliases & present))
     for name, parameter in agent.parameters.items():
         if parameter.required and name not in present:
             raise ValidationError(f"{path}.{name}: is required by {agent.name}. Add this parameter")
+
+
+def _check_fence_parameter(path: str, parameter: Parameter, value: str) -> None:
+    """Raise ValidationError for what Pacemaker would take, but the library of the fence agents does not."""
+    if parameter.type == "second" and not value.strip().isdecimal():
+        raise ValidationError(f"{path}: must be seconds without a unit, such as 10, not {value!r}")
+    if parameter.type == "boolean" and value.lower() in ("y", "n", "t", "f"):
+        raise ValidationError(f"{path}: must be true or false. A fence agent ignores {value!r}")
 
 
 def _check_parameter_type(path: str, parameter: Parameter, value: str) -> None:

@@ -59,22 +59,44 @@ def find_unfenced_nodes(
     A node with fence levels needs one level whose devices all cover it. Any other node needs one device.
     """
     all_devices: DeviceTargets = {_WATCHDOG_DEVICE: None, **devices} if watchdog else devices
-    levels_by_node: dict[str, list[list[str]]] = {}
-    for level in levels:
-        levels_by_node.setdefault(level.get("target", "").lower(), []).append(level.get("devices", "").split(","))
+    all_levels = list(levels)
 
     def can_device_fence(device: str, node: str) -> bool:
         targets = all_devices.get(device, ())
-        return targets is None or node in targets
+        return targets is None or node.lower() in targets
 
     def can_be_fenced(node: str) -> bool:
-        alternatives = levels_by_node.get(node, [[name] for name in all_devices])
+        alternatives = list_alternatives(node, all_devices, all_levels)
         return any(
             level != [LINK_FENCE_DEVICE] and all(can_device_fence(device, node) for device in level)
             for level in alternatives
         )
 
-    return [node for node in nodes if not can_be_fenced(node.lower())]
+    return [node for node in nodes if not can_be_fenced(node)]
+
+
+def list_alternatives(node: str, devices: Iterable[str], levels: Iterable[Element]) -> list[list[str]]:
+    """Return the ways to fence a node. Each has the devices that all have to succeed."""
+    own_levels = _select_levels(node, levels)
+    return [level.get("devices", "").split(",") for level in own_levels] or [[name] for name in devices]
+
+
+def _select_levels(node: str, levels: Iterable[Element]) -> list[Element]:
+    """Return the levels that name a node. If there are none, return those whose pattern matches it."""
+    all_levels = list(levels)
+    by_name = [level for level in all_levels if level.get("target", "").lower() == node.lower()]
+    return by_name or [level for level in all_levels if _has_matching_pattern(level, node)]
+
+
+def _has_matching_pattern(level: Element, node: str) -> bool:
+    pattern = level.get("target-pattern")
+    # Python reads a class such as [[:digit:]] in another way than POSIX does.
+    if pattern is None or "[:" in pattern:
+        return False
+    try:
+        return re.search(pattern, node) is not None
+    except re.error:
+        return False
 
 
 def has_own_delay(device: Element) -> bool:
@@ -95,7 +117,7 @@ def is_power_device(device: Element) -> bool:
 def list_first_devices(node: str, devices: Iterable[Element], levels: Iterable[Element]) -> list[Element]:
     """Return the devices with which the fencing of a node can begin."""
     covering = [device for device in devices if (targets := read_targets(device)) is None or node.lower() in targets]
-    own_levels = [level for level in levels if level.get("target", "").lower() == node.lower()]
+    own_levels = _select_levels(node, levels)
     if not own_levels:
         return covering
     first_level = min(own_levels, key=lambda level: int(level.get("index", "0")))

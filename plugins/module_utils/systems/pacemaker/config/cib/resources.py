@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Optional
@@ -141,6 +142,12 @@ def _expand_fence_device(path: str, device: FenceDevice, nodes: Collection[str])
     if targets:
         parameters["pcmk_host_list"] = " ".join(targets)
     if ports:
+        for node, port in ports.items():
+            if not port or re.search(r"(?<!\\)[\s;]", port):
+                raise ValidationError(
+                    f"{path}.ports.{node}: Pacemaker ends a plug at a blank or a semicolon, and would not switch "
+                    f"{port!r}. Use the number or the UUID of that machine"
+                )
         parameters["pcmk_host_map"] = ";".join(f"{node}:{port}" for node, port in ports.items())
     return Expansion(_get_fence_agent(device), parameters)
 
