@@ -12,7 +12,8 @@
       pacemaker_resources: [{name: vault, agent: "ocf:pacemaker:Dummy"}]
       pacemaker_secrets: {vault: {passwd: "{{ leaving_password }}"}}
     leaving_removal: {target: "node1,node2", pacemaker_members: [node1, node2], pacemaker_removed_members: [node3]}
-    leaving_search: grep --recursive --files-with-matches --devices=skip {{ leaving_password }} /etc /root /var/lib /var/log
+    # Ansible writes each command into the journal. So the pattern must not match itself.
+    leaving_search: grep --recursive --files-with-matches --devices=skip '{{ leaving_password | replace('-', '[-]') }}' /etc /root /var/lib /var/log
   tasks:
     - name: Run the steps
       ansible.builtin.include_tasks: ../lab/tasks/step.yml
@@ -22,7 +23,7 @@
         - name: Copy a key for fence_xvm by hand, so that no record has it
           at: [node1, node2, node3]
           shell: mkdir -p /etc/cluster; echo the key of fence_xvm in the lab | install -m 0400 /dev/stdin /etc/cluster/fence_xvm.key
-        - {name: Check that node3 has the password, at: node3, shell: "{{ leaving_search }} | grep /cib/"}
+        - {name: Check that node3 has the password, at: node3, shell: "{{ leaving_search }} | grep -cE '/cib/cib.xml$|/pacemaker.log$' | grep 2"}
         - name: Remove node3
           with: "{{ leaving_secrets | combine(leaving_removal) }}"
           prints: node3 keeps your own files for the fence devices.*/etc/steadfast-lab.token
