@@ -174,7 +174,7 @@ def test_an_intended_state_of_a_clone_is_no_problem(clone: str, changes: dict[st
 def test_fencing_that_is_declared_but_disabled_is_a_problem(release: str) -> None:
     status = load_status(f"{release}-healthy")
     assert list_problems(status, wants_fencing=True) == [
-        "fencing is switched off (stonith-enabled): a node that fails is not fenced"
+        "fencing is switched off (stonith-enabled or fencing-enabled): a failed node is not fenced"
     ]
     status["fencing"].update(enabled=True, devices=["power"])
     status["resources"]["power"] = {**status["resources"]["vip"], "agent": "stonith:fence_apc"}
