@@ -211,7 +211,7 @@ template_record:
   description: What the last run has noted of C(pacemaker_cib_template), such as its C(resources). Null without one.
   type: dict
   returned: always
-  sample: {format: 1, serial: 1, resources: [report], started: [report], unmanaged: [], locations: []}
+  sample: {serial: 1, resources: [report], started: [report], unmanaged: [], locations: []}
 fence_failures:
   description: With O(simulates_failover), each peer that this node could not fence, and why.
   type: dict

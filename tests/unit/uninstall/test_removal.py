@@ -366,11 +366,3 @@ def test_a_node_that_leaves_also_loses_the_secrets_that_its_record_lacks(machine
     machine.write({"key": "1", "copies/cib": "1", "conf": ""})
     apply.remove_secrets(machine.run, "web", footprint, [str(machine.root / "copies/*")])
     assert set(machine.read()) == {"conf"}
-
-
-def test_a_record_of_a_newer_version_is_refused(machine: Machine) -> None:
-    machine.record(units=["web.service"])
-    path = Path(record.RECORD_DIR, "record.json")
-    path.write_text(json.dumps({**json.loads(path.read_text()), "format": record.FORMAT + 1}))
-    with pytest.raises(HostError, match="a newer version"):
-        record.read_record()

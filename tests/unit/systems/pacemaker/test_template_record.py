@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 from module_utils.catalogue.rule import apply_rules
-from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.planning.assessment import collect_facts
+from module_utils.programs.stored import NewerFormatError
 from module_utils.systems.pacemaker.config.template_record import parse_record
 from module_utils.systems.pacemaker.rules.template import RULES
 from module_utils.systems.pacemaker.system import PACEMAKER
@@ -28,7 +28,6 @@ TEMPLATE = f"""<configuration><resources>
   <bundle id="shop"><podman image="shop"/></bundle>
 </resources></configuration>"""
 RECORD = {
-    "format": 1,
     "serial": 1,
     "resources": ["report", "shop", "spare"],
     "started": ["report"],
@@ -54,7 +53,7 @@ def test_a_run_records_the_template_once() -> None:
 
 
 def test_a_newer_record_is_refused_and_a_damaged_one_is_replaced() -> None:
-    with pytest.raises(ValidationError, match="a newer version"):
+    with pytest.raises(NewerFormatError, match="a newer version"):
         parse_record(json.dumps({"format": 2}))
     assert [parse_record(text) for text in ("", "{", "[]", '{"format": 1}')] == [None] * 4
 

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import hashlib
-import json
 import math
 import os
 from collections.abc import Iterator
@@ -51,7 +50,7 @@ from .layout import (
 from .packages import choose_packages
 from .sbd.fencing import DISK_DEVICE, WATCHDOG_DEVICE, add_sbd_fencing
 from .sbd.settings import render_sbd
-from .template_record import describe_template
+from .template_record import describe_template, format_record
 
 COROSYNC_CONF = Template("pacemaker", "corosync.conf.j2", CorosyncValues, "pacemaker_config_template")
 #: becomes a marked block in the distribution's file: its text, without the header
@@ -146,7 +145,7 @@ def _list_record_files(host: PacemakerHost, template: CibTemplate) -> list[FileE
         return []
     return [
         FileEntry(path=[os.path.dirname(TEMPLATE_RECORD_PATH)], state="directory"),
-        FileEntry(path=[TEMPLATE_RECORD_PATH], content=json.dumps(record, indent=1) + "\n"),
+        FileEntry(path=[TEMPLATE_RECORD_PATH], content=format_record(record)),
     ]
 
 

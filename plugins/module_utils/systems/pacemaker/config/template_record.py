@@ -7,24 +7,22 @@ Verify cannot render that template: it may lie beside the user's playbook, and u
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterable
 from typing import Optional, TypedDict
 from xml.etree.ElementTree import Element
 
-from ....pipeline.errors import ValidationError
+from ....programs.stored import format_stored, parse_stored
 from .cib.elements import get_id, list_primitives, to_text
 from .cib.schema import is_unmanaged
 from .cib.template import CibTemplate
 from .layout import TEMPLATE_RECORD_PATH
 
-FORMAT = 1
+_FORMAT = 1
 
 
 class TemplateRecord(TypedDict):
     """The content of the file. It has no parameters of resources, and so no secrets."""
 
-    format: int
     #: Rises with each change. A member that was absent has an older record, and the newest one counts.
     serial: int
     #: the primitives and bundles
@@ -38,16 +36,18 @@ class TemplateRecord(TypedDict):
 
 
 def parse_record(text: str) -> Optional[TemplateRecord]:
-    """Return the content of the file; None if it is missing or damaged. Raises ValidationError for a newer format."""
+    """Return the content of the file; None if it is missing or damaged. Raises NewerFormatError."""
     try:
-        record: TemplateRecord = json.loads(text)
-        if record["format"] > FORMAT:
-            message = f"a newer version of the collection has written {TEMPLATE_RECORD_PATH}. Update the collection"
-            raise ValidationError(message)
+        record: TemplateRecord = parse_stored(text, TEMPLATE_RECORD_PATH, _FORMAT)
         return record if record.keys() == TemplateRecord.__annotations__.keys() else None
-    except (json.JSONDecodeError, KeyError, TypeError):
+    except (ValueError, AttributeError):
         # The next run writes it again. Until then, verify says what it cannot check.
         return None
+
+
+def format_record(record: TemplateRecord) -> str:
+    """Return the text of the file."""
+    return format_stored(record, _FORMAT, indent=1)
 
 
 def find_newest(records: Iterable[Optional[TemplateRecord]]) -> Optional[TemplateRecord]:
@@ -62,7 +62,6 @@ def describe_template(template: CibTemplate, newest: Optional[TemplateRecord]) -
     bundles = [get_id(element) for element in objects if element.tag == "bundle"]
     with_role = {primitive.name for top in objects if _has_target_role(top) for primitive in list_primitives([top])}
     record = TemplateRecord(
-        format=FORMAT,
         serial=newest["serial"] if newest else 0,
         resources=sorted([*(primitive.name for primitive in primitives), *bundles]),
         started=sorted(primitive.name for primitive in primitives if primitive.name not in with_role),
