@@ -35,6 +35,7 @@ with warnings.catch_warnings():
 
     init_plugin_loader([str(ROOT / "collection")])
     from ansible_collections.steadfast.ha.plugins.module_utils.pipeline import errors as collection_errors
+    from ansible_collections.steadfast.ha.plugins.plugin_utils.runtime.ansible_internals import mark_as_data  # noqa: F401
     from ansible_collections.steadfast.ha.plugins.plugin_utils.variables.distributions import list_distribution_options
     from ansible_collections.steadfast.ha.plugins.plugin_utils.variables.resolve import (
         NODE_OPTIONS,

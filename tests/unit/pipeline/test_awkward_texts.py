@@ -28,7 +28,7 @@ from module_utils.systems.pacemaker.config.cib.compose import DesiredCib, compos
 from module_utils.systems.pacemaker.config.cib.elements import make_empty_cib, to_text
 from module_utils.systems.pacemaker.config.cib.existing import find_existing_objects
 from module_utils.systems.pacemaker.config.cib.merge import Scope, merge_cib
-from pipeline_run import PipelineRun, collection_errors, load_options, resolve_variables
+from pipeline_run import PipelineRun, collection_errors, load_options, mark_as_data, resolve_variables
 
 FULL_VARIABLES = yaml.safe_load(Path(__file__).with_name("full_variables.yml").read_text(encoding="utf-8"))
 PIECES = (
@@ -125,7 +125,7 @@ class Site:
         for text, ending in endings.items():
             name = str(text.keys[0])
             value = changed.get(name, self.variables[name])
-            changed[name] = put(value, text.keys[1:], text.start + text.mark + ending)
+            changed[name] = put(value, text.keys[1:], mark_as_data(text.start + text.mark + ending))
         hosts = {host: {**variables, **changed} for host, variables in self.example.hosts.items()}
         return dataclasses.replace(self.example, hosts=hosts)
 

@@ -20,7 +20,8 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.render.templates import mask_diff
 from module_utils.systems.pacemaker.config.daemons import parse_environment
 from module_utils.systems.redis_cluster.config.parser import split_words
-from tomcat_cluster import get_instance, render_cluster
+from pipeline_run import ROOT
+from tomcat_cluster import get_instance, get_workers, render_cluster
 
 JDBC = "-Durl=jdbc:mysql://db/shop?ssl=true&user=a;b"
 #: what the user types -> what Java gets
@@ -120,6 +121,14 @@ def test_an_option_that_can_mean_two_things_is_refused(options: str, character: 
         render_cluster(instances=[{"name": "main", "java_options": options}])
     assert f"tomcat_instances[0].java_options: contains {character}" in str(caught.value)
     assert "Zq7" not in str(caught.value)
+
+
+def test_a_property_in_server_xml_has_the_value_that_java_gets(tmp_path: Path) -> None:
+    template = (ROOT / "roles/tomcat/templates/server.xml.j2").read_text(encoding="utf-8")
+    (tmp_path / "own.xml.j2").write_text(template.replace("{{ computed.ajp_secret | escape }}", "${ajp.secret}"))
+    variables = {"ajp_secret": "Tr0ub$dor", "java_options": "-Dajp.secret=Tr0ub$dor"}
+    workers = get_workers(render_cluster(config_template=str(tmp_path / "own.xml.j2"), **variables))
+    assert {worker["secret"] for worker in workers.values() if "secret" in worker} == {"Tr0ub$dor"}
 
 
 def test_a_diff_masks_a_secret_that_was_escaped() -> None:

@@ -85,6 +85,7 @@ CASES = [
     Case("pacemaker_resources: [{name: a, parameters: {at: 12:30, ssl: yes}}]", "reads 12:30 as 750", "750"),
     Case("tomcat_environment: {APP_VERSION: 8.10}", "YAML reads 8.10 as 8.1", NUMBER),
     Case("drill_power_environment: {IPMI_PASSWORD: 01234567}", "IPMI_PASSWORD: YAML reads it", NUMBER),
+    Case("drill_power_off_command: [ipmitool, power, off]", "refused: drill_power_off_command[2]: must be text"),
     Case("ini heartbeat_key=1e5", """or "'0123'" in the line of a host""", NUMBER),
     Case("""ini heartbeat_key="'1e5'\"""", '"1e5"'),
     Case("ini heartbeat_key=01234567", '"01234567"'),

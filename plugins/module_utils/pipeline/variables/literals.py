@@ -47,7 +47,7 @@ _NUMBERS = "**.interval **timeout **.start_delay **.score **maxmemory"
 #: The places that the argument specs leave open, and that hold text.
 _TEXTS = """
     heartbeat_vip_groups.services* heartbeat_env.* tomcat_environment.* tomcat_instances.environment.*
-    drill_power_environment.*
+    drill_power_environment.* drill_*_command
 """
 _PARAMETERS = """
     pacemaker_**.parameters.* pacemaker_environment.* pacemaker_fence_devices.ports.* pacemaker_node_attributes.*

@@ -97,7 +97,7 @@ def test_an_absent_member_changes_no_file() -> None:
         ({"data_dir": "/home/data"}, "cannot reach /home/data"),
         ({"http_port": "9300"}, "are both 9300"),
         ({"transport_port": 70000}, "between 1 and 65535"),
-        ({"fault_interval_ms": 50}, "at least 100"),
+        ({"fault_interval_ms": 50}, "50 milliseconds is not plausible"),
         ({"security_enabled": True, "user": "admin"}, "elasticsearch_password is empty"),
         ({**SECURED, "ca_dir": "ca"}, "must be an absolute path"),
         ({"users": {"a": {}}}, "needs elasticsearch_security_enabled"),

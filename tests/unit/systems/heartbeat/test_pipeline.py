@@ -263,7 +263,7 @@ def test_a_hook_is_a_program_of_any_kind(tmp_path: Path) -> None:
         ),
         ({"notify_files": [{"name": "../x", "content": ""}]}, "without a directory"),
         ({"metrics_textfile_directory": "var"}, "an absolute path"),
-        ({"metrics_interval": 0}, "at least 1"),
+        ({"metrics_interval": 0}, "0 seconds is not plausible"),
         ({"fence_devices": [{"type": "x"}]}, "heartbeat_fence_devices entry 1: needs either file, or parameters"),
         ({"links": [{"type": "serial"}]}, "a serial link needs device"),
         ({"links": [{"type": "serial", "device": "/x", "baud": baud} for baud in (1, 2)]}, "Give all the same"),

@@ -184,7 +184,7 @@ def test_a_cloud_address_is_a_problem_of_the_master_until_it_is_assigned() -> No
         ({"addresses": []}, "or cloud_address, or a notify script"),
         ({"addresses": [], "cloud_address": CLOUD, "version": 3}, "set version to 2"),
         ({"cloud_address": CLOUD, "arp_check": True}, "Remove arp_check"),
-        ({"health_checks": [{"command": "/bin/true", "user": "a --"}]}, "not the name of a user"),
+        ({"health_checks": [{"command": "/bin/true", "user": "a --"}]}, "user: contains a blank"),
     ],
 )
 def test_what_cannot_work_is_refused(keys: dict[str, Any], message: str) -> None:

@@ -93,7 +93,7 @@ def test_lvs_is_rendered_and_the_unit_may_load_its_module() -> None:
         ({"network": "192.0.2/24"}, "Correct network"),
         ({"virtual_router_id": 300}, "between 1 and 255, not 300"),
         ({"advert_interval": 0.5}, "whole seconds"),
-        ({"version": 3, "advert_interval": 100}, "between 0.01 and 40.95"),
+        ({"version": 3, "advert_interval": 50}, "between 0.01 and 40.95"),
         ({"preferred": "other"}, "not one of the members"),
         ({"priorities": {"n1": 300}}, "between 1 and 255, not 300"),
         ({"network": "203.0.113.0/24"}, "has no address in"),

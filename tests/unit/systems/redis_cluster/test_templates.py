@@ -49,7 +49,7 @@ def test_the_default_file() -> None:
         ({"config": {"hz": 20}, "instances": [{"port": 7000, "config": {"hz": 50}}, {"port": 1}]}, {"hz": "50"}),
         ({"mode": "standalone"}, {"cluster-enabled": "", "cluster-port": ""}),
         ({"password": ODD_PASSWORD}, {"masterauth": ODD_PASSWORD}),
-        ({"password": 1234567890123456}, {"masterauth": "1234567890123456"}),
+        ({"password": "1234567890123456"}, {"masterauth": "1234567890123456"}),
         ({"stored": {"n2": f"{PASSWORD}\n"}}, {"masterauth": PASSWORD}),
         (TLS, {"port": "0", "tls-port": "7000", "tls-cluster": "yes", "tls-replication": "yes"}),
         ({**TLS, "tls_port_offset": "1000", "keep_clear_port": True}, {"port": "7000", "tls-port": "8000"}),

@@ -142,7 +142,9 @@ class _AttributeReader:
 
     def __init__(self, document: Document, java_options: str) -> None:
         self._lines = document.lines
-        self._properties = dict(re.findall(r"(?<!\S)-D([^\s=]+)=(\S*)", java_options))
+        # The shell of catalina.sh removes the backslashes.
+        properties = re.findall(r"(?<!\S)-D([^\s=]+)=(\S*)", java_options)
+        self._properties = {name: re.sub(r"\\(.)", r"\1", value) for name, value in properties}
 
     def get_text(self, element: Element, name: str, default: str = "") -> str:
         def expand_property(match: re.Match[str]) -> str:
