@@ -126,6 +126,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.paths import (
     open_parent,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT
+from ansible_collections.steadfast.ha.plugins.module_utils.parsing.text import decode_text
 
 
 class Diff(TypedDict, total=False):
@@ -233,7 +234,7 @@ def apply_file(module: NodeModule, path: str, entry: FileEntry) -> Optional[Diff
     if present == content:
         diff = compare_attributes(os.lstat(path), entry)
     else:
-        diff = {"before": (present or b"").decode(errors="replace"), "after": content.decode(errors="replace")}
+        diff = {"before": decode_text(present or b""), "after": decode_text(content)}
     if diff and not module.check_mode:
         write_file(module, path, entry)
     return diff

@@ -28,13 +28,13 @@ from module_utils.daemon.config.authkeys import parse_authkeys
 from module_utils.daemon.config.ha_cf import parse_ha_cf
 from module_utils.daemon.config.haresources import parse_haresources
 from module_utils.daemon.config.model import Configuration, DialectChoice, Failback
-from module_utils.daemon.config.text import decode as decode_text
 from module_utils.daemon.control.protocol import RequestError, parse_request
 from module_utils.daemon.protocol.clock import SECOND
 from module_utils.daemon.protocol.message import Message
 from module_utils.daemon.wire.codec import decode, encode, split
 from module_utils.daemon.wire.digest import sign
 from module_utils.daemon.wire.errors import WireError
+from module_utils.parsing.text import decode_text
 from mutations import mutate_bytes, mutate_message
 
 from simulator.campaign import plan_random_faults

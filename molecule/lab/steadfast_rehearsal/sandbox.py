@@ -77,12 +77,12 @@ class Sandbox:
                     f"{path} is a program, and a rehearsal runs none outside of its sandbox. Write the Vault password "
                     "into a plain file, and name that: ANSIBLE_VAULT_PASSWORD_FILE=FILE"
                 )
-            paths[label] = self.write_file(f"vault-{number}", path.read_text(encoding="utf-8"))
+            paths[label] = self.write_file(f"vault-{number}", path.read_text("utf-8", "surrogateescape"))
         return paths
 
     def write_file(self, name: str, text: str) -> Path:
         """Write a new file for the commands, and return its path in the sandbox."""
-        with (self.exchange / name).open("x", encoding="utf-8") as file:
+        with (self.exchange / name).open("x", encoding="utf-8", errors="surrogateescape") as file:
             os.fchown(file.fileno(), UID, UID)
             file.write(text)
         return EXCHANGE / name

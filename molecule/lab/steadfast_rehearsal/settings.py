@@ -12,8 +12,11 @@ from pathlib import Path
 from typing import Any, TypeVar
 
 import yaml
+from module_utils.parsing.text import TextError
 from steadfast_lab.addresses import Network
 from steadfast_lab.errors import LabError
+
+from .yaml_file import load_yaml
 
 FILE_NAME = "rehearsal.yml"
 _ValueT = TypeVar("_ValueT")
@@ -57,7 +60,9 @@ def read_settings(path: Path | None) -> Settings:
     if path is None:
         return Settings()
     try:
-        return parse_settings(yaml.safe_load(path.read_text(encoding="utf-8")), path.parent)
+        return parse_settings(load_yaml(path), path.parent)
+    except TextError as error:
+        raise LabError(f"{path}:{error.line}: {error}") from None
     except (OSError, ValueError, yaml.YAMLError) as error:
         raise LabError(f"{path}: {' '.join(str(error).split())}. See docs/rehearse.md") from None
 

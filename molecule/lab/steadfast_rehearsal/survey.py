@@ -24,7 +24,6 @@ from .settings import FILE_NAME, Settings
 #: What a play of the user says about its hosts. Its tasks are left out.
 _PLAY_KEYS = ("hosts", "vars", "vars_files", "remote_user", "port")
 _TASKS = "{gather_facts: false, become: false, tasks: [{name: Read the variables, rehearsal_survey: {}}]}"
-_DEEPEST_IMPORT = 20
 _LOCALHOST = ("localhost", "127.0.0.1", "::1")
 _VAULT_ADVICE = (
     "Name the file with the Vault password: ANSIBLE_VAULT_PASSWORD_FILE=FILE. "
@@ -111,18 +110,20 @@ def check_syntax(sandbox: Sandbox, copy: Path, log_directory: Path) -> None:
             )
 
 
-def _list_plays(playbook: Path, root: Path, copy: Path, depth: int = 0) -> Iterator[tuple[Path, str]]:
+def _list_plays(playbook: Path, root: Path, copy: Path, importers: Sequence[Path] = ()) -> Iterator[tuple[Path, str]]:
     """Yield each play that has variables of its own, with its file. Ansible reports a playbook that is wrong."""
     document = None
-    with contextlib.suppress(OSError, ValueError, yaml.YAMLError):
+    with contextlib.suppress(OSError, RecursionError, ValueError, yaml.YAMLError):
         document = yaml.compose((copy / playbook.relative_to(root)).read_text(encoding="utf-8"))
-    if not isinstance(document, yaml.SequenceNode) or depth > _DEEPEST_IMPORT:
+    if not isinstance(document, yaml.SequenceNode) or playbook in importers:
         return
     for play in document.value:
         entries = {key.value: (key, value) for key, value in play.value} if isinstance(play, yaml.MappingNode) else {}
         for key in ("import_playbook", "ansible.builtin.import_playbook"):
             if key in entries:
-                yield from _list_plays((playbook.parent / str(entries[key][1].value)).resolve(), root, copy, depth + 1)
+                yield from _list_plays(
+                    (playbook.parent / str(entries[key][1].value)).resolve(), root, copy, [*importers, playbook]
+                )
         kept = [entries[key] for key in _PLAY_KEYS if key in entries]
         if "hosts" in entries and len(kept) > 1:
             yield playbook, _format_play(kept)
@@ -154,7 +155,7 @@ def _find_broken_variables(root: Path, copy: Path) -> Iterator[str]:
             except yaml.MarkedYAMLError as error:
                 line = f":{error.problem_mark.line + 1}" if error.problem_mark else ""
                 yield f"{root / path.relative_to(copy)}{line}"
-            except yaml.YAMLError:
+            except (RecursionError, yaml.YAMLError):
                 yield str(root / path.relative_to(copy))
 
 

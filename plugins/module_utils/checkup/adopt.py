@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
 
 from ..catalogue.facts import Facts
@@ -14,6 +15,9 @@ from ..pipeline.errors import ValidationError, group_by_message, raise_errors
 from ..pipeline.operations.adoption import Adoption
 from ..pipeline.planning.policy import judge_health
 from .estate import Estate
+
+#: as ``export_text`` writes it
+_ESCAPE_IN_COMMENT = re.compile(r"(?m)^[^#!\n]*[#!].*?(\\x[89a-f][0-9a-f])")
 
 
 def adopt_cluster(estate: Estate, facts: Facts[Any, Any]) -> Adoption:
@@ -39,6 +43,11 @@ def adopt_cluster(estate: Estate, facts: Facts[Any, Any]) -> Adoption:
         raise ValidationError(
             f"what its members report is not understood ({type(error).__name__}). Check that they are your servers"
         ) from None
+    adoption.notes += [
+        f"{path} has {escape[1]} in a comment. That stands for a byte that is not UTF-8, which a template cannot have"
+        for path, text in adoption.files.items()
+        if (escape := _ESCAPE_IN_COMMENT.search(text))
+    ]
     _add_findings(adoption, estate, facts)
     return adoption
 

@@ -4,14 +4,15 @@
 
 from __future__ import annotations
 
-import json
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from typing import Any, TypedDict
 
 from ..catalogue.facts import Machine, Member
 from ..catalogue.machine import build_query, read_machine
 from ..catalogue.reader import Reader
+from ..host.exported_files import describe_undecoded
 from ..host.inspection import Node
+from ..parsing.text import has_undecoded
 from .unsupported import list_unsupported
 
 
@@ -60,7 +61,7 @@ def read_survey(node: Node, readers: Mapping[str, Reader[Any, Any]], *, has_expo
             errors[system] = node.describe_error(error)
         if node.unread_servers:
             errors.setdefault(system, "; ".join(node.not_checked[pid] for pid in sorted(node.unread_servers)))
-    survey: Survey = {
+    return {
         "machine": read_machine(node, build_query(all_members), has_slow_part=True),
         "states": states,
         "exports": exports,
@@ -73,14 +74,25 @@ def read_survey(node: Node, readers: Mapping[str, Reader[Any, Any]], *, has_expo
         "unsupported": list_unsupported(node.list_processes(), {member.pid for member in all_members}),
         "not_checked": list(node.not_checked.values()),
     }
-    # Ansible rejects the whole result if one file name in it is no UTF-8.
-    encodable: Survey = json.loads(json.dumps(survey, ensure_ascii=False).encode(errors="replace"))
-    return encodable
 
 
 def _read_export(node: Node, reader: Reader[Any, Any], member: Member[Any, Any]) -> object:
     """An error concerns only the cluster of this member."""
     try:
-        return reader.read_export(node, member)
+        export = reader.read_export(node, member)
     except Exception as error:  # as above
         return node.describe_error(error)
+    place = next(_find_undecoded(export, member.program), "")
+    return describe_undecoded(place) if place else export
+
+
+def _find_undecoded(value: object, place: str) -> Iterator[str]:
+    """Yield the places of what is not UTF-8, such as a variable of a process. A module's result would change it."""
+    if isinstance(value, Mapping):
+        for key, entry in value.items():
+            yield from _find_undecoded([key, entry], f"{place} {key}")
+    elif isinstance(value, (list, tuple)):
+        for entry in value:
+            yield from _find_undecoded(entry, place)
+    elif isinstance(value, str) and has_undecoded(value):
+        yield place

@@ -12,9 +12,10 @@ import stat
 from collections.abc import Iterator
 from typing import BinaryIO, Optional
 
+from ..parsing.limits import MAX_ARCHIVE_BYTES, MAX_TEXT_BYTES
 from .accounts import Account, acting_as
 from .deletion import remove_file
-from .files import MAX_ARCHIVE_BYTES, MAX_TEXT_BYTES, read_blocks, replacing_file
+from .files import read_blocks, replacing_file
 from .ownership import set_link_owner
 from .paths import UnsafePathError, make_directories, open_directory, open_parent, open_regular_file
 

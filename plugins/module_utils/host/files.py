@@ -15,14 +15,13 @@ import time
 from collections.abc import Iterable, Iterator, Sequence
 from typing import BinaryIO, Literal, TypedDict
 
+from ..parsing.limits import MAX_ARCHIVE_BYTES, MAX_TEXT_BYTES
+from ..parsing.text import decode_text
 from .directories import list_foreign
 from .ownership import Id, look_up_ids
 from .paths import UnsafePathError, open_parent, open_regular_file
 from .secret_lines import mask_marked_line
 
-#: of a file that is read into memory, and of one that is only read through
-MAX_TEXT_BYTES = 32 << 20
-MAX_ARCHIVE_BYTES = 4 << 30
 _BLOCK_BYTES = 1 << 16
 
 
@@ -63,11 +62,21 @@ def read_bytes(path: str, max_bytes: int = MAX_TEXT_BYTES) -> bytes:
 
 
 def read_text(path: str) -> str:
-    """Return the text of a file with \\n for each line break, or '' if it does not exist. Raises as ``read_blocks``."""
+    """Return the text of a file for a parser, with LF for each CRLF. See ``read_exact_text``."""
+    return read_exact_text(path).replace("\r\n", "\n")
+
+
+def read_exact_text(path: str) -> str:
+    """Return a text that ``encode_text`` turns into the same file; '' if there is none. Raises as ``read_blocks``."""
+    return decode_text(read_optional_bytes(path))
+
+
+def read_optional_bytes(path: str) -> bytes:
+    """Return the content of a file, or b'' if it does not exist. Raises as ``read_blocks``."""
     try:
-        return read_bytes(path).decode(errors="replace").replace("\r\n", "\n").replace("\r", "\n")
+        return read_bytes(path)
     except (FileNotFoundError, NotADirectoryError, IsADirectoryError):
-        return ""
+        return b""
 
 
 def is_written_since(path: str, moment: float) -> bool:
@@ -151,7 +160,7 @@ def _is_different(path: str, entry: FileEntry) -> bool:
 def diff_entries(entries: Iterable[FileEntry], secret_keywords: Sequence[str] = ()) -> list[str]:
     """Return a unified diff for each text file that differs from its entry. See ``diff_texts``."""
     diffs = [
-        diff_texts(path, read_text(path), decode_content(entry).decode(errors="replace"), secret_keywords)
+        diff_texts(path, read_text(path), decode_text(decode_content(entry)), secret_keywords)
         for entry in entries
         if "content" in entry and not entry["path"][0].endswith(".pyz")
         for path in entry["path"]

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Optional, TypeVar
 
+from ..parsing.text import encode_text
 from .accounts import ROOT, run_as
 from .limits import limit_memory, limit_time
 from .listeners import Listener, is_listening_at, read_listeners
@@ -168,7 +169,7 @@ class Node:
 
     def digest(self, text: str) -> str:
         """Return what shows that two hosts have the same text, and nothing else. It is '' for ''."""
-        return text and hmac.new(self.salt.encode(), text.encode(errors="replace"), "sha256").hexdigest()[:16]
+        return text and hmac.new(self.salt.encode(), encode_text(text), "sha256").hexdigest()[:16]
 
     def hide(self, secret: str) -> str:
         """Return the digest of a secret, and let ``mask`` keep the secret out of messages."""

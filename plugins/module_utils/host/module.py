@@ -7,11 +7,23 @@ from __future__ import annotations
 import os
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from typing import Any
 
 from ansible.module_utils.basic import AnsibleModule
 
+from ..parsing.text import show_undecoded
 from ..trust.commands import describe_unsafe_command
 from .process import ENV, NEEDS_ROOT, HostError
+
+
+def _show_all_undecoded(value: Any) -> Any:
+    if isinstance(value, str):
+        return show_undecoded(value)
+    if isinstance(value, dict):
+        return {_show_all_undecoded(key): _show_all_undecoded(entry) for key, entry in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [_show_all_undecoded(entry) for entry in value]
+    return value
 
 
 class NodeModule(AnsibleModule):  # type: ignore[misc, unused-ignore]  # ansible-core publishes no types
@@ -26,6 +38,14 @@ class NodeModule(AnsibleModule):  # type: ignore[misc, unused-ignore]  # ansible
             return 126, "", f"it is not run as root, because {reason}"
         result: tuple[int, str, str] = super().run_command(list(args), expand_user_and_vars=False, **options)
         return result
+
+    def exit_json(self, **result: object) -> None:
+        """End with a result. Ansible would reject all of it for one byte that is not UTF-8."""
+        super().exit_json(**_show_all_undecoded(result))
+
+    def fail_json(self, msg: str, **result: object) -> None:
+        """Fail with a message. See ``exit_json``."""
+        super().fail_json(msg=show_undecoded(msg), **_show_all_undecoded(result))
 
     def run_in_english(self, command: Sequence[str]) -> tuple[int, str, str]:
         """See ``ENV``."""

@@ -11,7 +11,8 @@ import shutil
 from collections.abc import Sequence
 from typing import NamedTuple, Optional
 
-from .files import read_text, write_atomically
+from ..parsing.text import encode_text
+from .files import read_exact_text, read_text, write_atomically
 from .process import Run, poll, run_checked
 
 APT_LISTS = "/var/lib/apt/lists"
@@ -157,9 +158,9 @@ class Dnf:
         # 'dnf config-manager' is a plugin that a minimal installation lacks.
         text = _SECTION.sub(
             lambda section: _DISABLED.sub(r"\g<1>1", section[0]) if section["name"] == name else section[0],
-            read_text(path),
+            read_exact_text(path),
         )
-        write_atomically(path, text.encode(), mode=os.stat(path).st_mode & 0o777)
+        write_atomically(path, encode_text(text), mode=os.stat(path).st_mode & 0o777)
 
     def _read_repositories(self) -> dict[str, Repository]:
         return {

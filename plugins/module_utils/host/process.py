@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable, Sequence
 from typing import TypeVar
 
+from ..parsing.text import decode_text
 from ..trust.commands import PATH
 
 #: Runs a command without a shell, and returns its exit code, output and error output: ``AnsibleModule.run_command``.
@@ -48,7 +49,7 @@ def read_arguments(pid: int) -> list[str]:
     """Return the command line of a process; empty if there is none. Process 0 has none."""
     try:
         with open(f"/proc/{pid:d}/cmdline", "rb") as file:
-            return file.read().decode(errors="replace").split("\0")[:-1]
+            return decode_text(file.read()).split("\0")[:-1]
     except OSError:
         return []
 
@@ -57,7 +58,7 @@ def read_environment(pid: int) -> dict[str, str]:
     """Return the environment that a process was started with; empty if it cannot be read."""
     try:
         with open(f"/proc/{pid:d}/environ", "rb") as file:
-            entries = file.read().decode(errors="replace").split("\0")
+            entries = decode_text(file.read()).split("\0")
     except OSError:
         return {}
     return dict(entry.split("=", 1) for entry in entries if "=" in entry)

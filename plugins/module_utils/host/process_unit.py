@@ -14,6 +14,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TypedDict
 
+from ..parsing.text import has_undecoded, show_undecoded
 from ..trust.commands import describe_unsafe_command
 from ..trust.files import describe_unsafe_files, format_refusal
 from . import systemd
@@ -111,6 +112,8 @@ def format_unit(process: ProcessUnit, environment_file: str) -> str:
         raise HostError(f"process {pid} could not be started again: {command[0]!r} is no program. {advice}")
     if not (os.path.isdir(directory) and directory.isprintable()) or directory.endswith(("\\", " ")):
         raise HostError(f"process {pid} could not be started again in {directory!r}. {advice}")
+    if has_undecoded(_format_environment(pid)):
+        raise HostError(f"process {pid} has a variable that is not UTF-8, which systemd refuses. {advice}")
     if users == {"0"}:
         paths = [os.path.join(directory, part) for word in command for part in re.split("[=:]", word)]
         if reason := describe_unsafe_command(command, directory) or describe_unsafe_files(
@@ -172,7 +175,7 @@ def _format_environment(pid: int) -> str:
 def _quote_word(word: str) -> str:
     """Source: systemd.syntax(7). A ; would begin another command."""
     escaped = re.sub(r'[\x00-\x1f\x7f"\\;]', lambda match: f"\\x{ord(match[0]):02x}", word)
-    return f'"{escaped.replace("%", "%%")}"'
+    return f'"{show_undecoded(escaped).replace("%", "%%")}"'
 
 
 def _read_status(pid: int, name: str) -> str:

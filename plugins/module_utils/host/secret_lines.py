@@ -17,7 +17,7 @@ _MARK_LINE = re.compile(rf"(?m)^(?:#|<!--) {_MARK}((?: \d+:\w+)+)(?: -->)?\n")
 #: Text that is probably followed by a secret. "token" alone is a timeout of corosync.
 SECRET_AFTER_KEYWORD = re.compile(
     r"""(?ix)
-    (   (?: \w*(?:passw(?:or)?d|passphrase|secret|api[_-]?key) | \b(?:\w+_)?(?:pass|pwd|pw(?==))
+    (   (?: \b\w*(?:passw(?:or)?d|passphrase|secret|api[_-]?key) | \b(?:\w+_)?(?:pass|pwd|pw(?==))
             | requirepass | masterauth
             | [\w-][_-]token | \bbearer ) ["']? (?:[ \t]*[=:][ \t]*|[ \t]+(?=[^\s{=:-])(?!\w+=["']\w)) ["']?
       | (?:token|[?&](?:key|sig|auth))=["']?

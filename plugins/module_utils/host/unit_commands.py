@@ -9,6 +9,7 @@ import itertools
 import re
 from collections.abc import Iterator, Mapping
 
+from ..parsing.text import BYTE_ORDER_MARK
 from ..trust.commands import PATH, describe_unsafe_command, is_root
 from ..trust.files import describe_unsafe_files
 from ..trust.shell_text import split_words
@@ -18,7 +19,7 @@ from .paths import expand_pattern
 #: each name -> its values, in their order
 _Settings = dict[str, list[str]]
 
-_SETTING = re.compile(r"(?m)^[ \t]*(\w+)[ \t]*=[ \t]*(.*?)[ \t]*$")
+_SETTING = re.compile(r"(?m)^[ \t]*(\w+)[ \t]*=[ \t]*(.*[^ \t\n]|)")
 _ESCAPE = re.compile(r"\\(x\w{2}|u\w{4}|U\w{8}|[0-3][0-7]{2})")
 _COMMANDS = ("ExecCondition", "ExecStartPre", "ExecStart", "ExecStartPost", "ExecReload", "ExecStop", "ExecStopPost")
 _TRUE = ("1", "on", "true", "yes")
@@ -41,7 +42,7 @@ def describe_unsafe_commands(text: str) -> list[str]:
 
     ``text`` is the unit, followed by its drop-ins.
     """
-    settings = _parse_unit(text)
+    settings = parse_unit(text)
     commands = list(_list_root_commands(settings))
     if not commands:
         return []
@@ -60,12 +61,17 @@ def describe_unsafe_commands(text: str) -> list[str]:
     return [f"{reason} ({name})" for reason, name in reasons.items()]
 
 
-def _parse_unit(text: str) -> _Settings:
+def parse_unit(text: str) -> _Settings:
+    """Return the settings of all sections. systemd skips comments, also within a line that is continued."""
+    text = re.sub(r"(?m)^[ \t]*[#;].*\n?", "", text.removeprefix(BYTE_ORDER_MARK))
     text = re.sub(r"%.", lambda match: _SPECIFIERS.get(match[0], match[0]), text.replace("\\\n", " "))
     settings: _Settings = {}
     for name, value in _SETTING.findall(text):
         decoded = _ESCAPE.sub(lambda match: match[0].encode().decode("unicode_escape", "replace"), value)
-        settings[name] = [*settings.get(name, ()), decoded] if value else []
+        if value:
+            settings.setdefault(name, []).append(decoded)
+        else:
+            settings[name] = []
     return settings
 
 

@@ -14,6 +14,7 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from ..host.process import HostError, Run
+from ..parsing.text import decode_text, encode_text
 from .layout import MAY_FAIL, RECORD
 from .state_types import Command, PlannedChange, RecordEntry
 from .stored import format_record, parse_record
@@ -27,7 +28,7 @@ def read_file(path: str) -> str:
     """Return the text of a file, which ``write_file`` turns into the same bytes; '' if it does not exist."""
     if not os.path.isfile(path):
         return ""
-    return Path(path).read_bytes().decode(errors="surrogateescape").translate(_TO_PRIVATE)
+    return decode_text(Path(path).read_bytes()).translate(_TO_PRIVATE)
 
 
 def choose_mode(path: str) -> int:
@@ -40,7 +41,7 @@ def choose_mode(path: str) -> int:
 def write_file(path: str, text: str) -> None:
     """Replace a file of the operator, and keep its permissions and its SELinux label. An empty text removes it."""
     target = Path(path).resolve()
-    content = text.translate(_FROM_PRIVATE).encode(errors="surrogateescape")
+    content = encode_text(text.translate(_FROM_PRIVATE))
     if not text:
         target.unlink(missing_ok=True)
         return

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
+from ..parsing.text import split_at_lf
 from ..pipeline.rendered_files import format_mark
 
 BEGIN = "# BEGIN steadfast.ha.node"
@@ -24,13 +25,13 @@ def format_own_file(lines: Sequence[str]) -> str:
 
 def split_block(text: str) -> tuple[list[str], list[str]]:
     """Return the lines outside and inside of our block. A block that has lost a marker counts as the operator's."""
-    lines = text.splitlines()
+    lines = split_at_lf(text)
     begin = None
     for number, line in enumerate(lines):
         if line.startswith(_BEGIN_PREFIX):
             begin = number
         elif line.startswith(_END_PREFIX) and begin is not None:
-            return lines[:begin] + lines[number + 1 :], lines[begin + 1 : number]
+            return lines[:begin] + lines[number + 1 :], [row.removesuffix("\r") for row in lines[begin + 1 : number]]
     return lines, []
 
 

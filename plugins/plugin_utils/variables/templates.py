@@ -9,7 +9,6 @@ import re
 import traceback
 from collections import UserDict
 from collections.abc import Iterator, Sequence
-from pathlib import Path
 from typing import Any, Optional
 
 from ansible.errors import AnsibleError
@@ -18,9 +17,20 @@ from ansible.plugins.loader import lookup_loader
 from ansible.template import Templar
 from jinja2 import TemplateSyntaxError
 
+from ...module_utils.parsing.limits import MAX_TEXT_BYTES
+from ...module_utils.parsing.text import (
+    BYTE_ORDER_MARK,
+    HAS_BYTE_ORDER_MARK,
+    TextError,
+    check_size,
+    check_text,
+    check_utf8,
+    decode_text,
+)
+from ...module_utils.parsing.xml_text import declare_utf8
 from ...module_utils.pipeline.errors import ValidationError
 from ...module_utils.pipeline.render.templates import ComputedT, Template, add_secret_mark
-from ...module_utils.pipeline.rendered_files import RenderedFile, add_header, format_mark
+from ...module_utils.pipeline.rendered_files import CommentStyle, RenderedFile, add_header, format_location, format_mark
 from ...module_utils.pipeline.types import Variables
 from ..runtime.ansible_internals import TRUSTS_ALL_STRINGS, get_command_option, mark_as_data
 from .resolve import ROLES
@@ -69,6 +79,7 @@ class Renderer:
         name = str(self._role_variables.get(template.variable) or template.name)
         source = self._find_template(template, name)
         if name != template.name:
+            _check_source(name, source)
             self.secrets += find_secrets(_read_source(source), self._templar, self._role_variables)
             if not template.is_parsed and not _IS_UNIT.search(path):
                 self.warnings.append(f"not checked: the role does not parse {path}, which is rendered from {name}")
@@ -89,8 +100,13 @@ class Renderer:
             text = "" if output in (None, "\n") else str(output)
         except Exception as error:  # A template can raise anything.
             raise ValidationError(_describe_failure(name, source, error)) from None
-        if text and not text.endswith("\n"):
-            text += "\n"
+        text = _normalize_output(text, template.comment_style)
+        try:
+            check_utf8(text)
+            check_text(text)
+        except TextError as error:
+            location = format_location(RenderedFile(path=path, template=name, text="", content=""), error.line)
+            raise ValidationError(f"{location}: {error}") from None
         text = add_secret_mark(template.finish(text), self.secrets, template.comment_style)
         content = add_header(text, [format_mark(template.role)], template.comment_style)
         file = RenderedFile(path=path, template=name, text=text, content=content)
@@ -122,7 +138,31 @@ class Renderer:
 
 
 def _read_source(path: str) -> str:
-    return Path(path).read_text(encoding="utf-8", errors="replace")
+    with open(path, "rb") as file:
+        return decode_text(file.read(MAX_TEXT_BYTES))
+
+
+def _check_source(name: str, path: str) -> None:
+    """Raise ValidationError unless Ansible can read a user's template as it was meant."""
+    try:
+        text = _read_source(path)
+        check_size(len(text), text.count("\n"))
+        check_utf8(text)
+        if text.startswith(f"{BYTE_ORDER_MARK}#jinja2:"):
+            raise TextError(HAS_BYTE_ORDER_MARK)
+    except TextError as error:
+        raise ValidationError(f"template {name}, line {error.line}: {error}") from None
+    except OSError as error:
+        raise ValidationError(f"template {name}: cannot read {path}: {error.strerror}") from None
+
+
+def _normalize_output(text: str, style: CommentStyle) -> str:
+    """Return the text without what editors add. Jinja does not see a file without markup, and keeps each BOM."""
+    text = re.sub(f"(?m)^{BYTE_ORDER_MARK}", "", text).replace("\r\n", "\n")
+    if text and not text.endswith("\n"):
+        text += "\n"
+    # The file is written in UTF-8, whatever its template says.
+    return declare_utf8(text) if style == "xml" else text
 
 
 def _list_user_directories(playbook_dir: str | None, inventories: Sequence[str]) -> list[str]:
@@ -142,12 +182,16 @@ def _describe_failure(name: str, source: str, error: BaseException) -> str:
     causes = list(_list_causes(error))
     syntax_error = next((cause for cause in causes if isinstance(cause, TemplateSyntaxError)), None)
     reason = (syntax_error.message if syntax_error else "") or _get_message(error)
-    lines = _read_source(source).splitlines()
+    lines = _read_source(source).split("\n")
     # Ansible removes the line with Jinja's options before it compiles a template.
     offset = 1 if lines and lines[0].startswith("#jinja2:") else 0
     number = syntax_error.lineno if syntax_error else _find_line_in_traceback(causes)
     line = number + offset if number else _find_line_by_name(lines, reason)
     place = f"{name}, line {line}" if line else name
+    if any(isinstance(cause, UnicodeDecodeError) for cause in causes):
+        return f"template {place}: a file that it includes is not in UTF-8. Convert that, for example with iconv"
+    if any(isinstance(cause, RecursionError) for cause in causes):
+        return f"template {place}: its includes, macros or variables repeat without end. Look for one that uses itself"
     return f"template {place}: {reason.rstrip('.')}. Correct the template, or set the variable that it needs"
 
 

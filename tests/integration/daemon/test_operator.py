@@ -44,7 +44,7 @@ def test_status_is_a_table_json_and_an_exit_code(cluster: Cluster) -> None:
 
 
 @pytest.mark.fault(
-    "Files were saved as UTF-16, and name an interface by its other name (altname)",
+    "Files were saved with CRLF and a BOM, and name an interface by its other name (altname)",
     "The node serves as with any others",
 )
 def test_files_as_windows_writes_them_with_the_other_name_of_an_interface(cluster: Cluster) -> None:
@@ -52,7 +52,7 @@ def test_files_as_windows_writes_them_with_the_other_name_of_an_interface(cluste
     for node in cluster.nodes:
         node.ip("link", "property", "add", "dev", "eth0", "altname", "enp0s3")
         for file in (node.config / name for name in ("ha.cf", "haresources", "authkeys")):
-            file.write_bytes(file.read_text().replace("\n", "\r\n").encode("utf-16"))
+            file.write_bytes(file.read_text().replace("\n", "\r\n").encode("utf-8-sig"))
     cluster.start()
     wait_for(lambda: cluster.n1.hbctl("status").returncode == 0, "all is well", logs=cluster.logs)
     cluster.n1.ip("link", "set", "eth0", "down")

@@ -32,6 +32,7 @@ TOP_LEVEL = {"local_host.py", "daemon.py", "cli", "hbctl.py", "__init__.py"}
 
 #: The packages of module_utils. Each imports only those before it.
 LAYERS = (
+    "parsing",
     "trust",
     "programs",
     "daemon",

@@ -13,9 +13,9 @@ import sys
 from pathlib import Path
 from typing import Any, TextIO
 
+from ...parsing.text import decode_text
 from ..config.authkeys import parse_authkeys
 from ..config.model import KeyRing
-from ..config.text import decode
 from ..protocol.message import STRING, Message
 from ..wire import codec
 from ..wire.compression import PAYLOAD, decompress
@@ -102,7 +102,7 @@ def _describe_file(name: str, keyring: KeyRing) -> dict[str, Any]:
 
 def _load_keyring(name: str, stderr: TextIO) -> KeyRing | None:
     try:
-        text = decode(Path(name).read_bytes())
+        text = decode_text(Path(name).read_bytes())
     except OSError as error:
         stderr.write(f"{name}:1:1: error: {error.strerror or error}\n")
         return None

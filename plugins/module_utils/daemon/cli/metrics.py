@@ -76,7 +76,7 @@ def write_textfile(directory: str, text: str) -> None:
     temporary = f".{FILE_NAME}.{os.urandom(4).hex()}"
     try:
         descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600, dir_fd=parent)
-        with os.fdopen(descriptor, "w", encoding="utf-8") as stream:
+        with os.fdopen(descriptor, "w", encoding="utf-8", errors="replace") as stream:
             stream.write(text)
             os.fchmod(descriptor, 0o644)  # the collector runs as another user
         os.replace(temporary, FILE_NAME, src_dir_fd=parent, dst_dir_fd=parent)

@@ -48,7 +48,7 @@ def make_server(address: tuple[str, int], get_page: Callable[[], str]) -> http.s
             if self.path.split("?", 1)[0] != "/metrics":
                 self.send_error(404, "only /metrics is served here")
                 return
-            content = get_page().encode()
+            content = get_page().encode(errors="replace")
             self.send_response(200)
             self.send_header("Content-Type", CONTENT_TYPE)
             self.send_header("Content-Length", str(len(content)))

@@ -11,9 +11,9 @@ import os
 import sys
 from typing import Any
 
+from ...parsing.text import decode_text
 from ..config.load import HA_CF, HARESOURCES
 from ..config.resolve import RESOURCE_D
-from ..config.text import decode
 from ..directories import CONFIG_DIRECTORY
 from ..migrate.conversion import Conversion
 from ..migrate.pacemaker import convert_files
@@ -48,7 +48,7 @@ def run(args: argparse.Namespace) -> int:
         path = os.path.join(args.config_dir, name)
         try:
             with open(path, "rb") as file:
-                texts.append(decode(file.read()))
+                texts.append(decode_text(file.read()))
         except OSError as error:
             sys.stderr.write(f"{path}: error: {error.strerror}\n")
             return BAD_CONFIGURATION

@@ -13,6 +13,7 @@ import re
 import stat
 from dataclasses import dataclass
 
+from ...parsing.text import BYTE_ORDER_MARK
 from .diagnostics import Diagnostic, Findings, Position, PositionKey, escape_word, find_nearest, join_with_or
 from .model import Key, KeyRing, Method
 from .text import BLANKS, PASTED_COMMENT, Word
@@ -40,8 +41,10 @@ def parse_authkeys(text: str, *, file: str = "authkeys", mode: int | None = None
     findings = Findings(file)
     if mode is not None:
         _check_mode(findings, mode)
+    if not findings.check_readable(text):
+        return AuthKeys(None, findings.list_sorted(), {})
     parser = _Parser(findings)
-    for number, raw in enumerate(text.split("\n"), start=1):
+    for number, raw in enumerate(text.removeprefix(BYTE_ORDER_MARK).split("\n"), start=1):
         words = [Word(m.group(), number, m.start() + 1) for m in _WORD.finditer(raw)]
         if not words or words[0].text.startswith("#"):
             continue

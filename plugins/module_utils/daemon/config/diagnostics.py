@@ -10,6 +10,7 @@ import functools
 from collections.abc import Iterable
 from dataclasses import dataclass
 
+from ...parsing.text import TextError, check_text, show_undecoded
 from .text import Word
 
 #: file, line and column; both count from 1
@@ -92,6 +93,15 @@ class Findings:
         """Report a warning."""
         self.add(Severity.WARNING, where, message, nearest, quote=quote)
 
+    def check_readable(self, text: str) -> bool:
+        """Return whether a text consists of lines, and is within the limits. Report an error if not."""
+        try:
+            check_text(text)
+        except TextError as error:
+            self.error(Word("", error.line, 1), str(error), quote=False)
+            return False
+        return True
+
     def record_position(self, key: PositionKey, where: Word) -> None:
         """Record the position of an item. The first position counts."""
         self.positions.setdefault(key, (self.file, where.line, where.column))
@@ -109,7 +119,7 @@ class Findings:
 def escape_word(word: str) -> str:
     """Make a word safe for a message: escape control characters, and shorten it if it is long."""
     cut = word if len(word) <= _MAX_WORD_LENGTH else word[:_MAX_WORD_LENGTH] + "…"
-    return "".join(letter if letter.isprintable() else f"\\x{ord(letter):02x}" for letter in cut)
+    return "".join(letter if letter.isprintable() else f"\\x{ord(letter):02x}" for letter in show_undecoded(cut))
 
 
 def find_nearest(word: str, candidates: Iterable[str]) -> str | None:

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from ...parsing.text import BYTE_ORDER_MARK
 from .diagnostics import Findings, escape_word
 from .model import FenceDevice
 from .text import Word
@@ -40,7 +41,7 @@ def parse_stonith_host(findings: Findings, words: Sequence[Word], rest: Word) ->
 
 def parse_parameter_file(findings: Findings, where: Word, kind: str, text: str) -> tuple[str, ...]:
     """Return the parameters in a device's file, as its program reads them."""
-    lines = [line.strip() for line in text.splitlines()]
+    lines = [line.strip() for line in text.removeprefix(BYTE_ORDER_MARK).split("\n")]
     parameters = tuple(line for line in lines if line and not line.startswith("#"))
     if not FenceDevice(kind).is_agent():
         parameters = parameters[:1]  # the rest means nothing to cluster-glue

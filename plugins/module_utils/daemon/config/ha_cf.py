@@ -53,6 +53,8 @@ def parse_ha_cf(
     ``node_severity``); None leaves that open. ``default_port``: the port when ``udpport`` is not given."""
     findings = Findings(file)
     parser = _Parser(findings, Draft(udpport=default_port))
+    if not findings.check_readable(text):
+        return HaCf(None, rules.build_settings(parser.draft, Findings(file)), findings.list_sorted(), {})
     for line in split_lines(text):
         parser.parse_line(line)
     settings = rules.build_settings(parser.draft, findings)

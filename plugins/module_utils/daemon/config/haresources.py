@@ -53,6 +53,8 @@ def parse_haresources(text: str, nodes: Sequence[str], *, file: str = "haresourc
     """Parse haresources; never raises, whatever the text. ``nodes``: the names of ha.cf in lower case; when there are
     none (ha.cf is broken), names are not checked."""
     findings = Findings(file)
+    if not findings.check_readable(text):
+        return HaResources((), findings.list_sorted(), {}, failed=True)
     seen = _Seen()
     groups: list[Group] = []
     for words in _join_continued_lines(text, findings):

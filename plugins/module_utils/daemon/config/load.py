@@ -9,6 +9,8 @@ import socket
 from dataclasses import dataclass, field, replace
 from typing import Callable, Optional, Union
 
+from ...parsing.limits import MAX_TEXT_BYTES
+from ...parsing.text import BYTE_ORDER_MARK, TextError, check_text, decode_text
 from ..directories import CONFIG_DIRECTORY
 from .authkeys import AuthKeys, parse_authkeys
 from .diagnostics import Diagnostic, Findings, Position, PositionKey, Severity, join_with_and
@@ -16,10 +18,7 @@ from .fencing import parse_parameter_file
 from .ha_cf import DEFAULT_PORT, HaCf, parse_ha_cf
 from .haresources import HaResources, parse_haresources
 from .model import Configuration, DialectChoice, FenceDevice, Group, Method, Settings, Ucast
-from .text import Word, decode
-
-#: More than any real file; keeps a wrong path (a device, a disk image) from filling memory.
-MAX_FILE_BYTES = 4 << 20
+from .text import Word
 
 _OPEN_TO_OTHERS = 0o044
 
@@ -43,12 +42,12 @@ def read_file(path: str) -> Union[File, Diagnostic]:
     try:
         with open(path, "rb") as file:
             mode = os.fstat(file.fileno()).st_mode
-            data = file.read(MAX_FILE_BYTES + 1)
+            data = file.read(MAX_TEXT_BYTES + 1)
     except OSError as problem:
         return Diagnostic(Severity.ERROR, path, 1, 1, f"cannot be read: {problem.strerror or problem}")
-    if len(data) > MAX_FILE_BYTES:
-        return Diagnostic(Severity.ERROR, path, 1, 1, f"is larger than {MAX_FILE_BYTES >> 20} MiB")
-    return File(decode(data), mode)
+    if len(data) > MAX_TEXT_BYTES:
+        return Diagnostic(Severity.ERROR, path, 1, 1, f"is larger than {MAX_TEXT_BYTES >> 20} MiB")
+    return File(decode_text(data), mode)
 
 
 def load_fence_files(ha_cf: HaCf, mode: int, node_name: str | None, severity: Severity) -> HaCf:
@@ -88,6 +87,11 @@ def _read_device_file(findings: Findings, where: Word, device: FenceDevice, seve
     file = read_file(device.file)
     if isinstance(file, Diagnostic):
         findings.add(severity, where, f"{device.file} {file.message}")
+        return device
+    try:
+        check_text(file.text)
+    except TextError as error:
+        findings.add(severity, where, f"{device.file}:{error.line}: {error}")
         return device
     if file.mode & _OPEN_TO_OTHERS:
         findings.warning(where, f"every user can read {device.file}, and it may have a password: chmod 600")
@@ -142,7 +146,7 @@ def read_node_name(config_directory: str = CONFIG_DIRECTORY) -> str:
     """This machine's node name: the first line of ``nodeinfo`` if there is one, else ``uname -n``; lower case."""
     try:
         with open(os.path.join(config_directory, "nodeinfo"), "rb") as file:
-            lines = decode(file.read(4096)).splitlines()
+            lines = decode_text(file.read(4096)).removeprefix(BYTE_ORDER_MARK).splitlines()
     except OSError:
         lines = []
     named = lines[0].strip() if lines else ""

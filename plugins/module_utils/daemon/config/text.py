@@ -9,10 +9,11 @@ with a warning. CRLF line ends are accepted; comments may hold any text in any e
 
 from __future__ import annotations
 
-import codecs
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass
+
+from ...parsing.text import BYTE_ORDER_MARK
 
 #: What separates words; a carriage return is here so that files with CRLF line ends work.
 BLANKS = " \t\r\f\v"
@@ -73,21 +74,9 @@ class Line:
         return [Word(m.group(), self.number, m.start() + 1) for m in pattern.finditer(self.content, start)]
 
 
-def decode(data: bytes) -> str:
-    """Text of a configuration file. Undecodable bytes (a comment in another encoding) become U+FFFD.
-
-    Editors that save as "Unicode" write UTF-16. It begins with a mark, or can be known by the zero that is half of the
-    first letter."""
-    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return data.decode("utf-16", errors="replace")
-    if 0 in data[:2]:
-        return data.decode("utf-16-be" if data[0] == 0 else "utf-16-le", errors="replace")
-    return data.decode("utf-8-sig", errors="replace")
-
-
 def split_lines(text: str) -> Iterator[Line]:
     """Yield the lines without their comments. Empty lines are skipped."""
-    for number, raw in enumerate(text.split("\n"), start=1):
+    for number, raw in enumerate(text.removeprefix(BYTE_ORDER_MARK).split("\n"), start=1):
         too_long = len(raw.encode("utf-8", errors="replace")) > MAX_LINE_BYTES
         content = raw.split("#", 1)[0]
         lookalikes: list[Word] = []

@@ -15,10 +15,10 @@ import socket
 import stat
 import struct
 
+from ...parsing.text import decode_text
 from . import staticnet
 from .machine import LocalAddress, LocalNetwork, Machine, NetworkFile
 from .resolve import INIT_D, RESOURCE_D
-from .text import decode
 
 _UNIT_DIRECTORIES = (
     "/etc/systemd/system",
@@ -109,7 +109,7 @@ class ThisMachine(Machine):
                 continue
             try:
                 with open(path, "rb") as file:
-                    files.append(NetworkFile(path, decode(file.read(_MAX_FILE_BYTES))))
+                    files.append(NetworkFile(path, decode_text(file.read(_MAX_FILE_BYTES))))
             except OSError:
                 continue
         return tuple(files)

@@ -40,7 +40,7 @@ class Notifier:
         if self._socket is None:
             return
         try:
-            self._socket.sendto("\n".join(assignments).encode(), self._address)
+            self._socket.sendto("\n".join(assignments).encode(errors="replace"), self._address)
         except OSError:
             pass  # systemd restarting, or its queue full
 

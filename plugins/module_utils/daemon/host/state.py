@@ -16,6 +16,7 @@ import time
 from dataclasses import asdict, dataclass
 from typing import Any
 
+from ...parsing.text import encode_text
 from ...programs.stored import NewerFormatError, format_stored, parse_stored
 from ..config.model import Service
 from ..protocol.persistent_state import PersistentState
@@ -35,7 +36,7 @@ def load_or_create_uuid(directory: str, source: str, node_name: str, random_uuid
     ``source`` is the value of ``uuidfrom``: with ``nodename``, the uuid is derived from the name. ``random_uuid`` is
     used at the first start.
     """
-    from_name = hashlib.md5(node_name.encode(), usedforsecurity=False).digest()
+    from_name = hashlib.md5(encode_text(node_name), usedforsecurity=False).digest()
     if source == "nodename":
         return from_name, None
     path = os.path.join(directory, "hb_uuid")

@@ -74,7 +74,11 @@ class Server:
 def list_servers(spec: ProbeSpec) -> list[Server]:
     """Return all nodes that may be asked, the target first. Raises OSError if a file cannot be read."""
     login = f"{spec.options.get('username', 'elastic')}:{read_password(spec.options)}"
-    authorization = f"Basic {base64.b64encode(login.encode()).decode()}" if "password_file" in spec.options else ""
+    authorization = (
+        f"Basic {base64.b64encode(login.encode(errors='surrogateescape')).decode()}"
+        if "password_file" in spec.options
+        else ""
+    )
     tls = create_tls_context(spec.options, checks_name=False)
     return [Server(address, tls, authorization) for address in list_addresses(spec)]
 

@@ -60,7 +60,7 @@ class _Connection:
     def call(self, commands: Sequence[Command]) -> list[Reply]:
         request = b""
         for command in commands:
-            words = [str(word).encode() for word in command]
+            words = [str(word).encode(errors="surrogateescape") for word in command]
             request += b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in words)
         self._socket.sendall(request)
         return [self._read_reply() for _command in commands]

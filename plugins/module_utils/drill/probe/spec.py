@@ -255,7 +255,7 @@ def read_password(options: ProbeOptions) -> str:
     """Return the first line of ``password_file``, or ''. Raises OSError."""
     if "password_file" not in options:
         return ""
-    with open(options["password_file"], encoding="utf-8") as stream:
+    with open(options["password_file"], encoding="utf-8-sig", errors="surrogateescape") as stream:
         return stream.readline().rstrip("\n")
 
 

@@ -33,14 +33,25 @@ def test_valid(directory: Write) -> None:
 
 
 @pytest.mark.parametrize("mark", ["\ufeff", ""], ids=["with mark", "without"])
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-16-le", "utf-16-be"])
-def test_whatever_an_editor_calls_unicode_is_read(directory: Write, encoding: str, mark: str) -> None:
+def test_utf8_with_crlf_is_read(directory: Write, mark: str) -> None:
     path = directory()
     expected = load_valid(path)
     for name in ("ha.cf", "authkeys", "haresources"):
         file = Path(path) / name
-        file.write_bytes((mark + file.read_text().replace("\n", "\r\n")).encode(encoding))
+        file.write_bytes((mark + file.read_text().replace("\n", "\r\n")).encode())
     assert load_valid(path) == expected
+
+
+@pytest.mark.parametrize("mark", ["\ufeff", ""], ids=["with mark", "without"])
+@pytest.mark.parametrize("encoding", ["utf-16-le", "utf-16-be"])
+@pytest.mark.parametrize("name", ["ha.cf", "authkeys", "haresources"])
+def test_utf16_is_one_error_with_the_command(directory: Write, name: str, encoding: str, mark: str) -> None:
+    file = Path(directory(), name)
+    file.write_bytes((mark + file.read_text()).encode(encoding))
+    result = load(str(file.parent), "node1")
+    [error] = result.errors()
+    assert (result.configuration, error.file, error.line) == (None, str(file), 1)
+    assert "iconv -f UTF-16 -t UTF-8" in error.message
 
 
 def test_port_comes_from_the_service_list(directory: Write) -> None:

@@ -14,8 +14,8 @@ from module_utils.daemon.config.directives import DIRECTIVES
 from module_utils.daemon.config.ha_cf import parse_ha_cf
 from module_utils.daemon.config.haresources import parse_haresources
 from module_utils.daemon.config.staticnet import find_static_addresses
-from module_utils.daemon.config.text import decode
 from module_utils.daemon.config.values import Invalid, parse_time_ms
+from module_utils.parsing.text import decode_text
 
 WORDS = st.sampled_from([
     *DIRECTIVES, "eth0", "10.0.0.1", "10.0.0.9/24/eth0", "1s", "200ms", "2", "0", "on", "legacy", "node1", "#", "//x",
@@ -71,7 +71,7 @@ def test_haresources(text: str, nodes: tuple[str, ...]) -> None:
 @settings(max_examples=200, deadline=None)
 @given(st.binary(max_size=200))
 def test_any_bytes(data: bytes) -> None:
-    text = decode(data)
+    text = decode_text(data)
     parse_ha_cf(text)
     parse_authkeys(text)
     parse_haresources(text, ())

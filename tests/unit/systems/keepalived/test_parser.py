@@ -74,6 +74,8 @@ until grep -q Entering "$TMPDIR/log"; do kill -0 $!; sleep 0.05; done
 kill -"$(keepalived --signum=JSON)" $!
 until python3 -m json.tool "$TMPDIR/keepalived.json" 2>/dev/null; do sleep 0.05; done
 """
+TOO_DEEP = "includes, parameters and sequences are nested more than 64 deep. Look for one that does not end"
+TOO_LONG = "this line has more than 100000 characters. Shorten it"
 
 
 def run_keepalived(project: Path, directory: Path) -> Any:
@@ -136,8 +138,8 @@ def test_comment_signs_and_braces_in_quotation_marks_are_text() -> None:
     [
         ("a\n}", "keepalived.conf:2: this '}' belongs to no block"),
         ("~LST({a, b}, {1, 2}) c", "keepalived.conf:1: this form of ~SEQ or ~LST is not understood"),
-        ("$A=x $A $A\n$A", "keepalived.conf:2: an include, a parameter or a sequence repeats without end"),
-        ("$A=\\\n$A \\\n$A\n$A", "keepalived.conf:4: an include, a parameter or a sequence repeats without end"),
+        ("$A=x $A $A\n$A", f"keepalived.conf:2: {TOO_LONG}"),
+        ("$A=\\\n$A \\\n$A\n$A", f"keepalived.conf:4: {TOO_DEEP}"),
     ],
 )
 def test_what_is_not_understood_is_reported(text: str, message: str) -> None:
@@ -146,7 +148,7 @@ def test_what_is_not_understood_is_reported(text: str, message: str) -> None:
 
 def test_a_file_that_includes_itself_is_reported() -> None:
     document = parser.parse_config("include a", "/a", read_files=lambda path: [(path, "include a")])
-    assert "without end" in document.unreadable[0]
+    assert document.unreadable == ["a:1: the files include each other: /a is open already. Remove this include"]
 
 
 @pytest.mark.programs

@@ -15,6 +15,7 @@ import os
 import socket
 from typing import TYPE_CHECKING, Callable
 
+from ....parsing.text import encode_text
 from ...config.addresses import is_link_local
 from ...config.model import PingNode
 from ...protocol.clock import SECOND
@@ -82,7 +83,7 @@ class Probes:
         self._nonce = os.urandom(16)
         self._pings = Pings(
             loop,
-            lambda peer: self._nonce + peer.encode(),
+            lambda peer: self._nonce + encode_text(peer),
             self._on_ping_reply,
             lambda *_arguments: None,
             lambda _ip: True,

@@ -18,6 +18,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING, Callable, Union
 
+from ....parsing.text import encode_text
 from ...config.model import Bcast, Mcast, Medium, Method, Ucast
 from ..net.rtnl import ARPHRD_ETHER
 from .receiver import Receiver, TokenPredictor
@@ -370,7 +371,7 @@ def _build_receiver_key(medium: Medium, sender: _Sender) -> _ReceiverKey:
 def _create_udp_socket(family: int, device: str) -> socket.socket:
     udp = socket.socket(family, socket.SOCK_DGRAM | socket.SOCK_CLOEXEC | socket.SOCK_NONBLOCK)
     try:
-        udp.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, device.encode() + b"\0")
+        udp.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, encode_text(device) + b"\0")
     except OSError:
         udp.close()
         raise

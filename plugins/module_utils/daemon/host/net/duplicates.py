@@ -21,6 +21,7 @@ import struct
 from collections import Counter
 from typing import TYPE_CHECKING, Callable
 
+from ....parsing.text import encode_text
 from ...protocol.clock import MS, SECOND
 from .frames import build_arp_probe, build_solicitation
 from .rtnl import ARPHRD_ETHER, Device
@@ -333,7 +334,7 @@ def _open_icmp6(name: str, index: int) -> socket.socket:
         blocked = [0xFFFFFFFF] * 8
         blocked[_NEIGHBOUR_ADVERTISEMENT >> 5] &= ~(1 << (_NEIGHBOUR_ADVERTISEMENT & 31))
         sock.setsockopt(socket.IPPROTO_ICMPV6, _ICMPV6_FILTER, struct.pack("=8I", *blocked))
-        sock.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, name.encode() + b"\0")
+        sock.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, encode_text(name) + b"\0")
         sock.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_MULTICAST_IF, index)
         sock.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_MULTICAST_HOPS, 255)  # anything lower is dropped
         sock.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_MULTICAST_LOOP, 0)

@@ -14,6 +14,8 @@ import struct
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from ....parsing.text import encode_text
+
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
@@ -153,7 +155,7 @@ def build_address_body(
     if family == socket.AF_INET and broadcast:
         body += pack_attribute(IFA_BROADCAST, socket.inet_pton(family, broadcast))
     if family == socket.AF_INET and label:
-        body += pack_attribute(IFA_LABEL, label.encode() + b"\0")
+        body += pack_attribute(IFA_LABEL, encode_text(label) + b"\0")
     if family == socket.AF_INET6:
         body += pack_attribute(IFA_CACHEINFO, _NEVER_PREFERRED)
     body += pack_attribute(IFA_FLAGS, struct.pack("=I", flags))

@@ -10,6 +10,7 @@ import socket
 import threading
 from typing import TYPE_CHECKING, NamedTuple
 
+from ....parsing.text import encode_text
 from ...config.checks import LOOPBACK
 
 if TYPE_CHECKING:
@@ -105,7 +106,7 @@ def _get_page(request: Request, expired: threading.Event) -> str:
             stream = stack.enter_context(context.wrap_socket(stream, server_hostname=url.hostname))
         path = (url.path or "/") + (f"?{url.query}" if url.query else "")
         headers = f"Host: {url.netloc}\r\nUser-Agent: heartbeat\r\nAccept: */*\r\nConnection: close\r\n"
-        stream.sendall(f"GET {path} HTTP/1.1\r\n{headers}\r\n".encode())
+        stream.sendall(encode_text(f"GET {path} HTTP/1.1\r\n{headers}\r\n"))
         response = stack.enter_context(http.client.HTTPResponse(stream))
         response.begin()
         response.read(_MOST_BYTES)

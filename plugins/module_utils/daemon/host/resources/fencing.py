@@ -13,6 +13,7 @@ import ipaddress
 import os
 from typing import TYPE_CHECKING, Callable
 
+from ....parsing.text import encode_text
 from ...protocol.events import FenceResult
 from ..process.transient_units import PATH, build_kill_command, wrap_in_transient_unit
 from ..process.worker import Outcome, Runner, Task
@@ -75,7 +76,7 @@ class Fencer:
 
     def _build_task(self, device: FenceDevice, peer: str) -> Task:
         argv, lines = build_fence_command(device, peer)
-        content = "".join(f"{line}\n" for line in lines).encode()
+        content = encode_text("".join(f"{line}\n" for line in lines))
         if not self._systemd:
             return Task(argv, _ENVIRONMENT, TIMEOUT_S, stdin=content)
         self._calls += 1

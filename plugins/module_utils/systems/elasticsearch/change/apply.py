@@ -18,6 +18,7 @@ from ....host.ownership import set_owner
 from ....host.paths import make_directories, open_directory
 from ....host.process import poll
 from ....host.process_unit import attach_process
+from ....parsing.text import encode_text
 from ....pipeline.errors import ValidationError
 from ....pipeline.rendered_files import format_location
 from ....uninstall.record import forbid_return, list_running, record_predecessors
@@ -102,10 +103,10 @@ def stage_files(node: Node, config: Config) -> None:
     _set_permissions(node.service, staged_dir)
     for name in _VENDOR_FILES:
         if text := read_text(f"{staging}/package/etc/elasticsearch/{name}"):
-            _write_file(node.service, f"{staged_dir}/{name}", text.encode())
+            _write_file(node.service, f"{staged_dir}/{name}", encode_text(text))
     for path, text in list_desired_files(config).items():
         if path != node.service.unit_file:
-            _write_file(node.service, staged_dir + path.removeprefix(config["config_dir"]), text.encode())
+            _write_file(node.service, staged_dir + path.removeprefix(config["config_dir"]), encode_text(text))
     install.stage_plugins(node, config, home, staging)
     changed_secrets = {
         name: config["keystore"][name] for name in keystore.find_changed_secrets(node, config["keystore"])
@@ -233,7 +234,7 @@ def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) ->
     if is_wiped:
         for directory in read_identities([*disk.plan_moves(data_dirs, config["data_dir"])[0], *config["data_dir"]]):
             disk.wipe_data(directory, node.service.account)
-    files = {path: text.encode() for path, text in list_desired_files(config).items()}
+    files = {path: encode_text(text) for path, text in list_desired_files(config).items()}
     if config["keystore"] and os.path.exists(f"{staging}/config/{keystore.FILE}"):
         files[f"{config_dir}/{keystore.FILE}"] = read_bytes(f"{staging}/config/{keystore.FILE}")
     # what plugins have brought, and what a previous directory of the configuration had
@@ -308,7 +309,7 @@ def write_http_ca(node: Node, config: Config) -> None:
     """Write the CA of the PKCS#12 files for HTTP into a file of its own, or remove that file."""
     path = f"{config['config_dir']}/{EXTRACTED_CA}"
     if text := pkcs12.read_http_ca(node, config):
-        _write_file(node.service, path, text.encode())
+        _write_file(node.service, path, encode_text(text))
     else:
         remove_file(path)
 

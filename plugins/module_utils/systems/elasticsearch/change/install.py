@@ -15,6 +15,7 @@ from ....host.deletion import remove_tree
 from ....host.files import read_text, write_atomically
 from ....host.ownership import set_owner
 from ....host.paths import open_directory
+from ....parsing.text import encode_text
 from ....pipeline.errors import ValidationError
 from ..config.service import PACKAGE_HOME
 from ..read.local import Node, find_cause, read_version
@@ -121,7 +122,7 @@ def _add_tools(program: str, home: str) -> None:
     # In packages the tools read a file that may not be there yet, or that names the configuration in use.
     script = read_text(f"{program}/bin/elasticsearch-env")
     script = re.sub(r"(?m)^[ \t]*source /etc/(default|sysconfig)/elasticsearch", ":", script)
-    write_atomically(f"{home}/bin/elasticsearch-env", script.encode(), 0o755)
+    write_atomically(f"{home}/bin/elasticsearch-env", encode_text(script), 0o755)
 
 
 def _install_plugins(node: Node, config: Config, program: str, stage: str, names: list[str]) -> None:

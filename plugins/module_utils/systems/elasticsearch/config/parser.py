@@ -10,10 +10,12 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
+from ....parsing.limits import MAX_INVALID_LINES
+from ....parsing.text import TextError, split_at_lf
 from ....pipeline.errors import ValidationError, raise_errors
 from ....pipeline.rendered_files import RenderedFile, format_location
 from ..types import Settings
-from .yaml_reader import Entry, YamlError, read_entries
+from .yaml_reader import Entry, YamlError, normalize_text, read_entries
 
 #: JvmOptionsParser of the server: a range of Java versions, and an option
 _JVM_OPTION = re.compile(r"(?:([0-9]+)(?:-([0-9]+)?)?:)?-.*")
@@ -23,7 +25,7 @@ def parse_config(file: RenderedFile) -> tuple[Settings, dict[str, int]]:
     """Return the settings by their full names, and the line of each. Raises ValidationError, which shows no value."""
     try:
         entries = read_entries(file["text"])
-    except YamlError as error:
+    except TextError as error:
         raise ValidationError(f"{format_location(file, error.line)}: {error}") from None
     raise_errors(f"{format_location(file, line)}: {text}" for line, text in find_errors(entries))
     lines = {name: line for name, line, _value in entries}
@@ -50,12 +52,14 @@ def parse_settings(text: str) -> Settings:
 
     Invalid lines are left out: the role has to find a running node although its file is broken, and repair that file.
     """
-    lines = text.splitlines()
-    while lines:
+    lines = split_at_lf(normalize_text(text))
+    for _attempt in range(min(len(lines), MAX_INVALID_LINES + 1)):
         try:
             return _collect_settings(read_entries("\n".join([*lines, ""])))
         except YamlError as error:
             del lines[min(error.line, len(lines)) - 1]
+        except TextError:
+            break
     return {}
 
 

@@ -8,8 +8,14 @@ there is one document.
 
 from __future__ import annotations
 
+import bisect
 import re
+from collections import Counter
+from collections.abc import Callable
 from typing import NamedTuple, Optional, Union
+
+from ....parsing.budget import check_depth, check_key_length
+from ....parsing.text import BYTE_ORDER_MARK, TextError, check_text
 
 _INVALID = "this is not valid YAML. Check indentation, quotes and brackets"
 _END = r"(?=\s|\Z)"
@@ -44,17 +50,20 @@ class Entry(NamedTuple):
     value: Union[str, list[str], None]
 
 
-class YamlError(ValueError):
-    """The text cannot be read. The message has no part of it. ``line`` counts from 1."""
+class YamlError(TextError):
+    """One line is not valid. The others may be."""
 
-    def __init__(self, message: str, line: int) -> None:
-        super().__init__(message)
-        self.line = line
+
+def normalize_text(text: str) -> str:
+    """Return the same YAML without a byte order mark, and with LF for each line break."""
+    return re.sub(r"\r\n?", "\n", text.removeprefix(BYTE_ORDER_MARK))
 
 
 def read_entries(text: str) -> list[Entry]:
-    """Return the settings in the order of the text, with duplicates. Raises YamlError."""
-    return _YamlReader(re.sub(r"\r\n?", "\n", text.removeprefix("\ufeff"))).read_document()
+    """Return the settings in the order of the text, with duplicates. Raises YamlError, and TextError past a limit."""
+    text = normalize_text(text)
+    check_text(text)
+    return _YamlReader(text).read_document()
 
 
 def _fold_line_breaks(blanks: str) -> str:
@@ -70,15 +79,18 @@ class _YamlReader:
         self.text = text
         self.position = 0
         self.entries: list[Entry] = []
+        self._line_starts = [0, *(match.end() for match in re.finditer("\n", text))]
+        self._counts = Counter[str]()
+        self._depth = 0
 
     @property
     def line(self) -> int:
-        return self.text.count("\n", 0, self.position) + 1
+        return bisect.bisect_right(self._line_starts, self.position)
 
     @property
     def column(self) -> int:
         """The column, from 0; -1 at the end of the document."""
-        return -1 if self.peek(rf"\Z|{_DOCUMENT_MARK}") else self.position - self.text.rfind("\n", 0, self.position) - 1
+        return -1 if self.peek(rf"\Z|{_DOCUMENT_MARK}") else self.position - self._line_starts[self.line - 1]
 
     def peek(self, pattern: str) -> Optional[re.Match[str]]:
         return re.compile(pattern).match(self.text, self.position)
@@ -89,9 +101,27 @@ class _YamlReader:
         self.position = match.end() if match else self.position
         return match.group() if match else ""
 
+    def follows(self, word: str) -> bool:
+        """Return whether only blanks are between a word and the current position."""
+        end = self.position
+        while end and self.text[end - 1].isspace():
+            end -= 1
+        return self.text.endswith(word, 0, end)
+
     def require(self, condition: object, message: str = _INVALID) -> None:
         if not condition:
             raise YamlError(message, self.line)
+
+    def add_entry(self, entry: Entry) -> None:
+        self.entries.append(entry)
+        self._counts[entry.name] += 1
+
+    def read_nested(self, read_mapping: Callable[[str], None], name: str) -> None:
+        self._depth += 1
+        check_depth(self._depth, "blocks", self.line)
+        check_key_length(len(name), self.line)
+        read_mapping(f"{name}.")
+        self._depth -= 1
 
     def skip_to_next_line(self) -> None:
         """Skip blanks and comments. Nothing else may follow on the line."""
@@ -130,7 +160,7 @@ class _YamlReader:
 
     def check_repeated_key(self, keys: set[str], name: str, line: int) -> None:
         """Raise YamlError for a second YAML block of the same name. Repeated settings are left to the caller."""
-        if name in keys and sum(entry.name == name for entry in self.entries) < 2:
+        if name in keys and self._counts[name] < 2:
             raise YamlError(f"the block {name} is there twice. Put its settings below one of them", line)
         keys.add(name)
 
@@ -140,11 +170,11 @@ class _YamlReader:
         self.consume(rf"{_GAP}(?:(?!{_KEY}){_PROPERTIES}{_GAP})?")
         is_below = self.line > colon_line
         if is_below and self.column >= indent and self.peek(f"-{_END}"):
-            self.entries.append(Entry(name, line, self.read_block_list(name)))
+            self.add_entry(Entry(name, line, self.read_block_list(name)))
         elif self.column <= indent:
-            self.entries.append(Entry(name, line, None))
+            self.add_entry(Entry(name, line, None))
         elif is_below and self.peek(_KEY):
-            self.read_block_mapping(f"{name}.")
+            self.read_nested(self.read_block_mapping, name)
         else:
             self.read_value(name, line, indent)
 
@@ -167,10 +197,10 @@ class _YamlReader:
     def read_value(self, name: str, line: int, indent: Optional[int]) -> None:
         """Read brackets or a scalar. ``indent`` is that of the key, or None inside of brackets."""
         if self.peek(r"\{"):
-            self.read_flow_mapping(f"{name}.")
+            self.read_nested(self.read_flow_mapping, name)
         else:
             value = self.read_flow_list(name) if self.peek(r"\[") else self.read_scalar(indent)
-            self.entries.append(Entry(name, line, value))
+            self.add_entry(Entry(name, line, value))
 
     def read_flow_mapping(self, prefix: str) -> None:
         keys = set[str]()
@@ -181,7 +211,7 @@ class _YamlReader:
             name = f"{prefix}{self.read_scalar(None, has_booleans=False)}"
             self.consume(rf"{_GAP}(?::{_GAP}(?:{_PROPERTIES}{_GAP})?)?")
             if self.peek("[,}]"):
-                self.entries.append(Entry(name, line, None))
+                self.add_entry(Entry(name, line, None))
             else:
                 self.read_value(name, line, None)
             self.check_repeated_key(keys, name, line)
@@ -201,7 +231,7 @@ class _YamlReader:
     def read_scalar(self, indent: Optional[int], has_booleans: bool = True) -> Optional[str]:
         """Read a quoted, block or plain YAML scalar. Return None for null."""
         self.consume(rf"{_GAP}(?:{_PROPERTIES}{_GAP})?")
-        is_string = self.text[: self.position].rstrip().endswith("!!str")
+        is_string = self.follows("!!str")
         self.require(
             not self.peek(r"\*"), "the server reads an alias as its name, not as its value. Write the value itself"
         )

@@ -15,12 +15,14 @@ from typing import TypedDict
 from ....host import systemd
 from ....host.accounts import run_as
 from ....host.claims import check_plain_paths, check_writable_directories
+from ....host.exported_files import COMMENT_ON_OWN_LINE, export_text
 from ....host.files import read_text
 from ....host.inspection import Node as Host
 from ....host.process import HostError, read_arguments
 from ..config.parser import parse_settings
 from ..config.schema import to_list
 from ..config.service import ROLE_MARK
+from ..config.yaml_reader import normalize_text
 from ..types import ElasticsearchMember, Settings
 from . import by_hand
 from .api import ApiError, Unreachable
@@ -94,7 +96,7 @@ def _read_export(host: Host, server: Server, member: ElasticsearchMember) -> Exp
     for path in unit["DropInPaths"].split():
         if re.search(r"(?m)^\s*(ExecStart|Type)\s*=", read_text(path)):
             raise HostError(f"{path} would override how the role's unit starts it. Move that into the unit itself")
-    text = node.read_file(node.config_file)
+    text = export_text(node.config_file, normalize_text(node.read_file(node.config_file)), COMMENT_ON_OWN_LINE)
     java_home = _read_java_home(server)
     check_plain_paths(filter(None, [server.home, server.config_dir, java_home]))
     _check_directories(server, {**parse_settings(text), **server.options})

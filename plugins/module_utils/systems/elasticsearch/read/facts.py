@@ -12,11 +12,12 @@ from ....catalogue.facts import Part
 from ....host import systemd
 from ....host.mounts import is_in_memory
 from ....host.start_programs import read_start_programs
+from ....parsing.text import TextError, check_utf8
 from ..config.files import describe_files
 from ..config.parser import find_errors, parse_settings
 from ..config.schema import to_list
 from ..config.view import NodeView, View
-from ..config.yaml_reader import YamlError, read_entries
+from ..config.yaml_reader import read_entries
 from ..types import FileError, Files, NodeState
 from .local import Node, read_version
 from .slow import read_slow
@@ -78,9 +79,10 @@ def _read_files(node: Node, view: View) -> Files:
     has_role_options = node.server and systemd.REVISION in node.server.environment
     settings = parse_settings(text) if has_role_options else node.settings
     try:
+        check_utf8(text)
         entries = read_entries(text)
         errors = find_errors(entries)
-    except YamlError as error:
+    except TextError as error:
         entries = []
         errors = [(error.line, str(error))]
     places = {"": path, **{name: f"{path}:{line}" for name, line, _value in entries}}

@@ -17,7 +17,7 @@ from typing import Optional
 from ....daemon.config.diagnostics import Diagnostic
 from ....daemon.config.fingerprint import hash_configuration
 from ....daemon.config.live import check_directory
-from ....daemon.config.load import LoadResult, load_directory, read_node_name
+from ....daemon.config.load import AUTHKEYS, HA_CF, HARESOURCES, LoadResult, load_directory, read_node_name
 from ....daemon.config.model import Configuration
 from ....daemon.config.this_machine import ThisMachine
 from ....host import systemd
@@ -25,6 +25,7 @@ from ....host.files import diff_entries, find_differing, hash_file, read_text, w
 from ....host.inspection import Node
 from ....host.network import probe_addresses
 from ....host.process import Run, read_arguments
+from ....parsing.text import TextError, check_no_zero
 from ....pipeline.types import Action, Prerequisite, Unmet
 from ....trust.commands import describe_unsafe_command
 from ....trust.files import format_refusal
@@ -117,6 +118,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
     unit = systemd.read_unit(run, os.path.basename(config["unit_path"]), *support.UNIT_PROPERTIES)
     status = _read_status(ask, unit, warnings)
     errors += _check_foreign_daemon(config, unit, status)
+    errors += check_present_files(config["config_dir"])
     errors += check_moved_files(config["config_dir"], read_arguments(systemd.get_main_pid(unit)))
     new_hash = hash_configuration(new) if new else ""
     daemon = Daemon(
@@ -245,6 +247,20 @@ def _check_foreign_daemon(config: Config, unit: systemd.Unit, status: Optional[S
     if status is not None and not systemd.get_main_pid(unit):
         return [f"a heartbeat daemon runs outside of {name}. Stop it first, or set heartbeat_service_name to its unit"]
     return []
+
+
+def check_present_files(config_dir: str) -> list[str]:
+    """Return an error for each file that is no text for the daemon. One of 3.0.0 may run with files in UTF-16.
+
+    That also holds for files that the role replaces: it takes the key from them, and compares with them.
+    """
+    errors = []
+    for name in (HA_CF, HARESOURCES, AUTHKEYS, "nodeinfo"):
+        try:
+            check_no_zero(read_text(f"{config_dir}/{name}"))
+        except TextError as error:
+            errors.append(f"{config_dir}/{name}:{error.line}: {error}")
+    return errors
 
 
 def check_moved_files(config_dir: str, arguments: Sequence[str]) -> list[str]:

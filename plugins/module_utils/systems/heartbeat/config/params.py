@@ -12,6 +12,7 @@ from typing import TypedDict
 from ....daemon.config.authkeys import parse_authkeys
 from ....host.files import FileEntry
 from ....node.firewall_types import Opening
+from ....parsing.text import decode_text, show_undecoded
 from ....pipeline.errors import name_character, raise_errors
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
@@ -52,8 +53,8 @@ def parse_params(host_input: HostInput) -> Params:
     )
     config_dir = variables["config_dir"].rstrip("/")
     keep_config = bool(variables["keep_config"] or variables["migration"])
-    present = host_input.read_node_file(f"{config_dir}/{'ha.cf' if keep_config else 'authkeys'}").decode(
-        errors="replace"
+    present = show_undecoded(
+        decode_text(host_input.read_node_file(f"{config_dir}/{'ha.cf' if keep_config else 'authkeys'}"))
     )
     present_authkeys = "" if keep_config else present
     opens_ports = variables.get("node_manage_firewall") or variables.get("opens_ports_for_first_start")

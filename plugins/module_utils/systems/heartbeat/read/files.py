@@ -85,7 +85,7 @@ def describe_files(
     keyring = parse_authkeys(read_text(f"{source}/authkeys")).keyring or KeyRing(0, ())
     mode = os.stat(f"{source}/authkeys").st_mode & 0o777 if keyring.keys else 0
     lines = {"": places.locate("ha.cf")}
-    for number, line in enumerate(read_text(f"{source}/ha.cf").splitlines(), 1):
+    for number, line in enumerate(read_text(f"{source}/ha.cf").split("\n"), 1):
         if (word := (line.lower().split() or [""])[0]) in DIRECTIVES:
             lines.setdefault(word, places.locate("ha.cf", number))
     addresses = [address for group in loaded.groups for address in group.addresses()]

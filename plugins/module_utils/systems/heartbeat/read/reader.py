@@ -13,6 +13,7 @@ from ....daemon.config.authkeys import parse_authkeys
 from ....daemon.control.client import find_daemon_pid, send_request
 from ....daemon.directories import CONFIG_DIRECTORY, RUNTIME_DIRECTORY
 from ....host import systemd
+from ....host.exported_files import COMMENT_ANYWHERE, export_text
 from ....host.files import read_text
 from ....host.inspection import Node
 from ....host.process import HostError, read_arguments
@@ -45,7 +46,8 @@ def read_export(_node: Node, member: HeartbeatMember) -> dict[str, str]:
     directory = os.path.dirname(member.paths[0])
     keyring = parse_authkeys(read_text(f"{directory}/authkeys")).keyring
     keys = sorted(keyring.keys, key=lambda key: key.id != keyring.active) if keyring else []
-    files = {name: read_text(f"{directory}/{name}") for name in ("ha.cf", "haresources")}
+    paths = {name: f"{directory}/{name}" for name in ("ha.cf", "haresources")}
+    files = {name: export_text(path, read_text(path), COMMENT_ANYWHERE) for name, path in paths.items()}
     return {**files, "keys": " ".join(f"{key.id} {key.method.value}" for key in keys)}
 
 

@@ -9,6 +9,7 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from ....parsing.text import encode_text
 from ....pipeline.rendered_files import format_mark
 
 #: In place of the shared hash, for a user's template: the role cannot tell which of its lines may differ between nodes.
@@ -32,7 +33,7 @@ class Header:
 
 def hash_text(text: str) -> str:
     """Return a SHA-256 in hex."""
-    return hashlib.sha256(text.encode()).hexdigest()
+    return hashlib.sha256(encode_text(text)).hexdigest()
 
 
 def add_header(text: str, shared_hash: str, members: Sequence[str]) -> str:

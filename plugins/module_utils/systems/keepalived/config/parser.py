@@ -10,9 +10,11 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Optional
 
+from ....parsing.budget import describe_depth
+from ....parsing.limits import MAX_DEPTH
 from .preprocessor import Line, Preprocessor, ReadFiles
 
-_TOKEN = re.compile(r'"[^"]*"|[{}]|[^\s{}"]+')
+_TOKEN = re.compile(r'"[^"]*"|[{}]|[^\s{}"]+', re.ASCII)
 #: keepalived reads these lines by rules of their own: see alloc_strvec_quoted in its lib/parser.c.
 _SCRIPT_LINE = re.compile(r"(notify\w*|misc_path|quorum_up|quorum_down|(\w+_fifo_|startup_|shutdown_)?script)\s")
 #: those of them that have a command. ``notify_fifo`` has a path
@@ -24,7 +26,7 @@ SCRIPT_KEYWORD = (
 LAUNCHER = "steadfast-exec"
 _LAUNCHED = re.compile(rf"(\S+/{LAUNCHER}) secure=\w+ (.*)")
 _QUOTED = re.compile(r"""\\.|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'""")
-_SCRIPT_TOKEN = re.compile(rf"""(?:{_QUOTED.pattern}|[^\s"'\\])+""")
+_SCRIPT_TOKEN = re.compile(rf"""(?:{_QUOTED.pattern}|[^\s"'\\])+""", re.ASCII)
 _ESCAPE = re.compile(r"\\(?:x([0-9A-Fa-f]{1,2})|([0-7]{1,3})|(.))")
 _CONTROLS = dict(zip("abEfnrtv", "\a\b\x1b\f\n\r\t\v"))
 
@@ -60,6 +62,8 @@ class Document:
     #: a message with file and line for each part that is not understood
     unreadable: Sequence[str]
     included_paths: Sequence[str]
+    #: whether a limit or a loop has ended the reading, so that the files may have more
+    is_cut_off: bool = False
 
 
 def parse_config(
@@ -70,7 +74,7 @@ def parse_config(
     ``config_id`` and ``read_files``: see ``Preprocessor``. ``template`` is named in the locations of the main file.
     """
     preprocessor = Preprocessor(config_id, read_files)
-    preprocessor.add_file(path, text)
+    preprocessor.read(path, text)
 
     def locate(line: Line) -> str:
         if line.path != path:
@@ -84,6 +88,9 @@ def parse_config(
         current: Optional[Statement] = None
         is_script = _SCRIPT_LINE.match(line.text)
         for token in (_SCRIPT_TOKEN if is_script else _TOKEN).findall(line.text):
+            if len(stack) - 1 > MAX_DEPTH:
+                unreadable.append(f"{locate(line)}: {describe_depth('blocks')}")
+                return Document(root.block, unreadable, preprocessor.included_paths, preprocessor.is_cut_off)
             # The opening brace may be on the line after its keyword.
             if token == "{" and stack[-1].block:  # noqa: S105 - a word of the file
                 stack.append(stack[-1].block[-1])
@@ -101,8 +108,9 @@ def parse_config(
                 current.words.append(launched[2])
             else:
                 current.words.append(_remove_quotes(token) if is_script else token.strip('"'))
-    unreadable += [f"{statement.location}: the block {statement.keyword} is not closed" for statement in stack[1:]]
-    return Document(root.block, unreadable, preprocessor.included_paths)
+    if not preprocessor.is_cut_off:
+        unreadable += [f"{statement.location}: the block {statement.keyword} is not closed" for statement in stack[1:]]
+    return Document(root.block, unreadable, preprocessor.included_paths, preprocessor.is_cut_off)
 
 
 def split_command(text: str) -> list[str]:

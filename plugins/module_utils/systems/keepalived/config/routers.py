@@ -8,6 +8,7 @@ import ipaddress
 from collections.abc import Sequence
 from typing import TypedDict
 
+from ....parsing.text import encode_text
 from .parser import Document, Statement, find_all, find_last, get_value, merge_blocks, walk_statements
 
 #: keepalived sends no more of a password.
@@ -94,7 +95,7 @@ def _read_router(instance: Statement, global_defs: Sequence[Statement]) -> Route
         global_defs, *(("vrrp_mcast_group6", "ff02::12") if is_ipv6 else ("vrrp_mcast_group4", "224.0.0.18"))
     )
     authentication = merge_blocks(body, "authentication")
-    password = get_value(authentication, "auth_pass").encode()[:PASSWORD_BYTES].hex()
+    password = encode_text(get_value(authentication, "auth_pass"))[:PASSWORD_BYTES].hex()
     auth_type = get_value(authentication, "auth_type")
     has_password = bool(auth_type and password) and version == 2
     checks_source = bool(find_last(body, "check_unicast_src") or find_last(global_defs, "vrrp_check_unicast_src"))

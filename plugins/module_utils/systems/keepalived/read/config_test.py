@@ -55,7 +55,9 @@ def describe_unsafe_includes(text: str, path: str, config_id: str) -> str:
             return []
         return read_matching_files(pattern)
 
-    parse_config(text, path, config_id, read_files)
+    document = parse_config(text, path, config_id, read_files)
+    if document.is_cut_off:
+        reasons.append(f"not all of its includes are known: {'; '.join(document.unreadable)}")
     return next(iter(reasons), "")
 
 

@@ -8,6 +8,7 @@ import shutil
 
 from ....catalogue.facts import NODE_PARTS
 from ....catalogue.reader import Reader
+from ....host.exported_files import export_text
 from ....host.files import read_text
 from ....host.inspection import Node
 from ....host.process import read_arguments
@@ -19,6 +20,8 @@ from .config_test import has_user
 from .dump import remove_new_dumps
 from .members import KeepalivedMember, list_members
 from .state import Daemon, read_state
+
+_COMMENT_START = r'(?:"[^"]*"|[^"#!])*[#!]'
 
 
 def find_states(node: Node) -> list[State]:
@@ -37,15 +40,17 @@ def find_states(node: Node) -> list[State]:
 
 
 def read_export(_node: Node, member: KeepalivedMember) -> Export:
-    """Return the files of a member."""
-    text = read_text(member.paths[0])
+    """Return the files of a member. Raises HostError and OSError."""
+    text = export_text(member.paths[0], read_text(member.paths[0]), _COMMENT_START)
     includes: dict[str, list[tuple[str, str]]] = {}
-    parse_config(
-        text,
-        member.paths[0],
-        member.runtime["config_id"] if member.runtime else "",
-        lambda pattern: includes.setdefault(pattern, list(read_matching_files(pattern))),
-    )
+
+    def read_files(pattern: str) -> list[tuple[str, str]]:
+        includes[pattern] = [
+            (path, export_text(path, content, _COMMENT_START)) for path, content in read_matching_files(pattern)
+        ]
+        return includes[pattern]
+
+    parse_config(text, member.paths[0], member.runtime["config_id"] if member.runtime else "", read_files)
     user = "keepalived_script" if has_user("keepalived_script") else "root"
     return {"text": text, "includes": includes, "script_user": user, "options": read_arguments(member.pid)[1:]}
 

@@ -16,6 +16,7 @@ from typing import Optional, TypedDict
 
 from ....host.files import read_text
 from ....host.process import Run
+from ....parsing.text import encode_text
 
 _TIMEOUT_S = 2
 _ETHERTYPE_IPV4 = 0x0800
@@ -46,7 +47,7 @@ def connect(address: str, port: int, source: str = "", device: str = "") -> Repl
         with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET) as client:
             client.settimeout(_TIMEOUT_S)
             if device:
-                client.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, device.encode())
+                client.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, encode_text(device))
                 client.bind((source, 0))
             client.connect((address, port))
     except ConnectionRefusedError:

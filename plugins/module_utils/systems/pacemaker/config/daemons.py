@@ -53,7 +53,7 @@ def extract_environment_block(file_text: str) -> str:
 def parse_environment(text: str) -> dict[str, str]:
     """Return the variables of an environment file as systemd reads them. Raises ParseError."""
     variables = {}
-    for number, line in enumerate(map(str.strip, text.splitlines()), start=1):
+    for number, line in enumerate(map(str.strip, text.split("\n")), start=1):
         if not line or line.startswith(("#", ";")):
             continue
         match = _ASSIGNMENT.fullmatch(line)

@@ -15,6 +15,7 @@ from ....catalogue.finding import Finding, FindingData
 from ....catalogue.rules.configs import CONFIG_INVALID
 from ....host.files import hash_file, read_text
 from ....host.inspection import Node
+from ....parsing.text import encode_text
 from ....trust.files import describe_unsafe_files
 from ..config.cib.existing import read_properties
 from ..config.cib.schema import is_secret
@@ -118,7 +119,7 @@ def _test_corosync_conf(node: Node, cli: Cli, path: str, files: NodeFiles) -> No
         # corosync also reads uidgid.d beside its file, so the copy needs a directory of its own.
         with tempfile.TemporaryDirectory() as directory:
             copy = Path(directory, os.path.basename(path))
-            copy.write_text(turn_logging_off(read_text(path)), encoding="utf-8", errors="replace")
+            copy.write_bytes(encode_text(turn_logging_off(read_text(path))))
             copy.with_name("uidgid.d").symlink_to(Path(path).with_name("uidgid.d"))
             code, output, error_output = cli.run(["corosync", "-t", "-c", str(copy)])
         if code not in (0, NOT_INSTALLED):

@@ -11,6 +11,7 @@ import tempfile
 
 from ....catalogue.facts import NODE_PARTS
 from ....catalogue.reader import Reader
+from ....host.exported_files import COMMENT_ON_OWN_LINE, export_text
 from ....host.files import read_text
 from ....host.inspection import Node
 from ....host.packages import detect_os_family, find_missing
@@ -81,8 +82,9 @@ def read_export(node: Node, member: PacemakerMember) -> NodeExport:
     export = Export(build_cli(node).query_cib(), is_exact=True)
     names = [*PACKAGES, *AGENT_PACKAGES]
     missing = find_missing(node.run, names, detect_os_family())
+    path = get_config_path(member.runtime["layout"] if member.runtime else DEFAULT_LAYOUT)
     return NodeExport(
-        corosync_conf=read_text(get_config_path(member.runtime["layout"] if member.runtime else DEFAULT_LAYOUT)),
+        corosync_conf=export_text(path, read_text(path), COMMENT_ON_OWN_LINE),
         packages=[name for name in names if name not in missing],
         variables=json.loads(json.dumps(export.to_variables())),
         notes=list_export_notes(export),

@@ -9,6 +9,7 @@ import re
 from typing import Optional
 from xml.etree.ElementTree import Element
 
+from ....parsing.text import encode_text
 from ..config.cib.describe import format_configuration
 from ..config.cib.elements import (
     find_dependencies,
@@ -47,7 +48,7 @@ def summarize_cib(cib_or_none: Optional[Element]) -> CibSummary:
         exists=cib_or_none is not None,
         cluster_name=properties.get("cluster-name", ""),
         version=[] if cib_or_none is None else [int(cib.get("admin_epoch", "0")), int(cib.get("epoch", "0"))],
-        checksum=hashlib.sha256("".join(values).encode()).hexdigest(),
+        checksum=hashlib.sha256(encode_text("".join(values))).hexdigest(),
         nodes=read_member_names(cib),
         resources=list(map(get_id, cib.findall("configuration/resources/*"))),
         addresses=[pair.get("value", "") for pair in cib.findall(".//primitive[@class='ocf']/*/nvpair[@name='ip']")],

@@ -15,10 +15,11 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Optional
 
+from ....parsing.text import BYTE_ORDER_MARK, HAS_BYTE_ORDER_MARK, TextError, check_text
 from .parser import FileError
 
 #: Rules in brackets are a selector. They only add permissions.
-_SELECTOR = re.compile(r"(?<= )\(.*?\)(?= |$)")
+_SELECTOR = re.compile(r"(?<= )\((?:(?! \().)*?\)(?= |$)")
 
 
 @dataclass
@@ -62,16 +63,24 @@ def hash_password(password: str) -> str:
 def parse_acl(text: str, path: str = "") -> Acl:
     """Parse an ACL file. Invalid lines are returned as errors; nothing is raised."""
     users: list[User] = []
+    names = set()
     errors = []
+    try:
+        check_text(text)
+    except TextError as error:
+        return Acl(path, (), (FileError(path, error.line, str(error)),))
     for number, line in enumerate(text.split("\n"), 1):
         words = [word for word in _SELECTOR.sub("", line.strip(" \t\r")).split(" ") if word]
         if not words:
             continue
-        if words[0] != "user" or len(words) < 2:
+        if line.startswith(BYTE_ORDER_MARK):
+            errors.append(FileError(path, number, HAS_BYTE_ORDER_MARK))
+        elif words[0] != "user" or len(words) < 2:
             errors.append(FileError(path, number, "a line must start with 'user NAME'. An ACL file has no comments"))
-        elif any(user.name == words[1] for user in users):
+        elif words[1] in names:
             errors.append(FileError(path, number, f"the user {words[1]} is listed twice"))
         else:
+            names.add(words[1])
             users.append(User(words[1], number))
             for rule in words[2:]:
                 _apply_rule(users[-1], rule)

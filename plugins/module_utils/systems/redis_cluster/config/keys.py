@@ -15,6 +15,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
+from ....parsing.text import encode_text
 from .slots import compute_slot
 
 #: Keeps the text of one of three shards below 6 MB.
@@ -50,7 +51,7 @@ def format_keys(names: Iterable[str]) -> str:
         checksums = [f"{number:08x}" for number in sorted(set(numbers))]
         text = "".join(checksums)
         if len(checksums) > MAX_LISTED_KEYS:
-            text = f"={hashlib.sha256(text.encode()).hexdigest()[:16]}"
+            text = f"={hashlib.sha256(encode_text(text)).hexdigest()[:16]}"
         entries.append(f"{slot}:{len(checksums)}:{text}")
     return " ".join(entries)
 

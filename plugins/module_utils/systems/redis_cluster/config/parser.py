@@ -11,9 +11,13 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cache, cached_property
 from typing import Optional
+
+from ....parsing.budget import Budget
+from ....parsing.text import BYTE_ORDER_MARK, HAS_BYTE_ORDER_MARK, TextError, decode_text, encode_text
 
 #: Returns (path, text) of each file that an ``include`` names. Raises OSError.
 IncludeReader = Callable[[str], Sequence[tuple[str, str]]]
@@ -25,7 +29,6 @@ _MULTI_ARGUMENT = frozenset(
     "bind save replicaof client-output-buffer-limit oom-score-adj-values latency-tracking-info-percentiles "
     "shutdown-on-sigint shutdown-on-sigterm".split()
 )
-_MAX_INCLUDE_DEPTH = 16
 
 _BLANKS = re.compile(rb"[ \t\r\n\v\f]*")
 # A word is plain text, then at most one quoted part. A blank or the end of the line has to follow the closing quote.
@@ -85,11 +88,18 @@ class Config:
     @property
     def names(self) -> list[str]:
         """The names of all directives, each once."""
-        return list(dict.fromkeys(directive.name for directive in self.directives))
+        return list(self._by_name)
+
+    @cached_property
+    def _by_name(self) -> dict[str, list[Directive]]:
+        by_name: dict[str, list[Directive]] = {}
+        for directive in self.directives:
+            by_name.setdefault(directive.name, []).append(directive)
+        return by_name
 
     def find_all(self, name: str) -> list[Directive]:
         """Return all lines of a directive, in the order in which the server reads them."""
-        return [directive for directive in self.directives if directive.name == name]
+        return list(self._by_name.get(name, ()))
 
     def find(self, name: str) -> Optional[Directive]:
         """Return the last line of a directive."""
@@ -120,11 +130,13 @@ class Config:
     def renamed_commands(self) -> dict[str, str]:
         """Command in upper case -> its name after all ``rename-command``. A disabled command has an empty name."""
         renamed: dict[str, str] = {}
+        originals: dict[str, str] = {}
         for directive in self.find_all("rename-command"):
             if len(directive.arguments) == 2:
                 old, new = directive.arguments
-                original = next((command for command, name in renamed.items() if name.upper() == old.upper()), old)
-                renamed[original.upper()] = new
+                original = originals.pop(old.upper(), old.upper())
+                originals[new.upper()] = original
+                renamed[original] = new
         return renamed
 
     @property
@@ -163,9 +175,9 @@ def parse_config(text: str, path: str = "", read_include: Optional[IncludeReader
 
     With ``read_include``, the directives of included files follow their ``include`` line, which stays in the result.
     """
-    errors: list[FileError] = []
-    directives = tuple(_parse_lines(text, path, read_include, errors, depth=0))
-    return Config(path, directives, tuple(errors))
+    parser = _Parser(read_include)
+    parser.parse(text, path)
+    return Config(path, tuple(parser.directives), tuple(parser.errors))
 
 
 def normalize_name(directive: str) -> str:
@@ -176,7 +188,7 @@ def normalize_name(directive: str) -> str:
 
 def split_words(line: str) -> list[str]:
     """Split a line into words, and resolve quotes and escapes. Raises ValueError for unbalanced quotes."""
-    data = line.encode("utf-8", "surrogateescape")
+    data = encode_text(line)
     words = []
     position = 0
     while (blanks := _BLANKS.match(data, position)) and blanks.end() < len(data):
@@ -185,7 +197,7 @@ def split_words(line: str) -> list[str]:
             raise ValueError("the line has unbalanced quotes")
         double = _ESCAPE.sub(_resolve_escape, match["double"] or b"")
         single = (match["single"] or b"").replace(b"\\'", b"'")
-        words.append((match["plain"] + double + single).decode("utf-8", "surrogateescape"))
+        words.append(decode_text(match["plain"] + double + single))
         position = match.end()
     return words
 
@@ -194,7 +206,7 @@ def quote_word(word: str) -> str:
     """Return a text as one word of redis.conf, in quotes if it needs them."""
     if _PLAIN.fullmatch(word):
         return word
-    data = word.encode("utf-8", "surrogateescape")
+    data = encode_text(word)
     escaped = (chr(byte) if 32 <= byte < 127 and byte not in b'"\\' else f"\\x{byte:02x}" for byte in data)
     return f'"{"".join(escaped)}"'
 
@@ -204,48 +216,61 @@ def _resolve_escape(match: re.Match[bytes]) -> bytes:
     return bytes([int(match[1], 16)]) if match[1] else _ESCAPED.get(match[2], match[2])
 
 
-def _parse_lines(
-    text: str, path: str, read_include: Optional[IncludeReader], errors: list[FileError], depth: int
-) -> Iterator[Directive]:
-    """Yield the directives of a redis.conf and of its included files. Invalid lines are added to ``errors``."""
-    # Not splitlines(): the server ends a line only at a line feed.
-    for number, line in enumerate(text.split("\n"), 1):
-        if line.strip(" \t\r").startswith("#"):
-            continue
+class _Parser:
+    """Collects the directives of a redis.conf and of its included files, and the invalid lines."""
+
+    def __init__(self, read_include: Optional[IncludeReader]) -> None:
+        self.directives: list[Directive] = []
+        self.errors: list[FileError] = []
+        self._read_include = read_include and cache(read_include)
+        self._budget = Budget()
+
+    def parse(self, text: str, path: str) -> None:
+        with self._budget.opening(path):
+            self._add_file(text, path)
+
+    def _add_file(self, text: str, path: str) -> None:
+        try:
+            self._budget.add_text(text)
+        except TextError as error:
+            self.errors.append(FileError(path, error.line, str(error)))
+            return
+        if text.startswith(BYTE_ORDER_MARK):
+            self.errors.append(FileError(path, 1, HAS_BYTE_ORDER_MARK))
+        # Not splitlines(): the server ends a line only at a line feed.
+        for number, line in enumerate(text.removeprefix(BYTE_ORDER_MARK).split("\n"), 1):
+            if not line.strip(" \t\r").startswith("#"):
+                self._add_line(line, path, number)
+
+    def _add_line(self, line: str, path: str, number: int) -> None:
         try:
             words = split_words(line)
             if not words:
-                continue
+                return
             name = normalize_name(words[0])
             arguments = words[1:]
             if name in _MULTI_ARGUMENT and len(arguments) == 1 and arguments[0]:
                 arguments = split_words(arguments[0])
         except ValueError as error:
-            errors.append(FileError(path, number, f"{error}. Close the quote, and put a blank after it"))
-            continue
+            self.errors.append(FileError(path, number, f"{error}. Close the quote, and put a blank after it"))
+            return
         directive = Directive(name, tuple(arguments), path, number)
-        yield directive
-        if name == "include" and read_include:
-            yield from _parse_included_files(directive, read_include, errors, depth)
+        self.directives.append(directive)
+        if name == "include" and self._read_include and not self.errors:
+            self._add_included_files(directive, self._read_include)
 
-
-def _parse_included_files(
-    include: Directive, read_include: IncludeReader, errors: list[FileError], depth: int
-) -> Iterator[Directive]:
-    """Yield the directives of the files that an ``include`` line names. Failures are added to ``errors``."""
-    if depth >= _MAX_INCLUDE_DEPTH:
-        errors.append(include.make_error("the files include each other. Remove this include"))
-        return
-    if len(include.arguments) != 1 or not include.value.startswith("/"):
-        errors.append(include.make_error("include needs one absolute path. A relative one depends on dir"))
-        return
-    try:
-        files = read_include(include.value)
-    except OSError as error:
-        errors.append(
-            include.make_error(f"cannot read {include.value}: {error.strerror or error}. Create it before this run")
-        )
-        return
-    for path, text in files:
-        if not errors:
-            yield from _parse_lines(text, path, read_include, errors, depth + 1)
+    def _add_included_files(self, include: Directive, read_include: IncludeReader) -> None:
+        if len(include.arguments) != 1 or not include.value.startswith("/"):
+            self.errors.append(include.make_error("include needs one absolute path. A relative one depends on dir"))
+            return
+        try:
+            files = read_include(include.value)
+            self._budget.add_includes(len(files))
+            for path, text in files:
+                if not self.errors:
+                    self.parse(text, path)
+        except TextError as error:
+            self.errors.append(include.make_error(str(error)))
+        except OSError as error:
+            message = f"cannot read {include.value}: {error.strerror or error}. Create it before this run"
+            self.errors.append(include.make_error(message))

@@ -9,6 +9,8 @@ import shlex
 from dataclasses import dataclass
 from typing import Optional
 
+from ....parsing.text import BYTE_ORDER_MARK
+
 #: redis_cluster_enabled -> the last line of the unit. If systemd differs from it, an operator has switched that.
 BOOT_MARKS = {True: "# The role has enabled this unit.\n", False: "# The role has disabled this unit.\n"}
 
@@ -63,26 +65,28 @@ class Service:
 
 def parse_service(text: str, port: int, path: str = "") -> Service:
     """Parse the unit of the instance at ``port``. Like systemd, it skips lines that are not assignments."""
-    settings: list[Setting] = []
+    by_name: dict[str, list[Setting]] = {}
     section = ""
-    continued = ""
+    parts: list[str] = []
     first_line = 0
-    for number, raw_line in enumerate(text.split("\n"), 1):
+    for number, raw_line in enumerate(text.removeprefix(BYTE_ORDER_MARK).split("\n"), 1):
         if raw_line.lstrip().startswith(("#", ";")):
             continue
-        line = continued + raw_line.strip()
-        first_line = first_line if continued else number
-        continued = f"{line[:-1]} " if line.endswith("\\") else ""
-        if continued:
+        first_line = first_line if parts else number
+        parts.append(raw_line.strip().removesuffix("\\"))
+        if raw_line.rstrip().endswith("\\"):
             continue
+        line = " ".join(parts)
+        parts = []
         name, equals, value = (part.strip() for part in line.partition("="))
         if line.startswith("["):
             section = line
         elif section == "[Service]" and value:
-            settings.append(Setting(name, re.sub(r"%[iI]", str(port), value), first_line))
+            by_name.setdefault(name, []).append(Setting(name, re.sub(r"%[iI]", str(port), value), first_line))
         elif section == "[Service]" and equals:
-            settings = [setting for setting in settings if setting.name != name]
-    return Service(path, tuple(settings))
+            by_name.pop(name, None)
+    settings = [setting for entries in by_name.values() for setting in entries]
+    return Service(path, tuple(sorted(settings, key=lambda setting: setting.line)))
 
 
 def parse_milliseconds(text: str) -> Optional[float]:

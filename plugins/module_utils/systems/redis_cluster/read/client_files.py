@@ -5,13 +5,14 @@
 from __future__ import annotations
 
 from ....host.files import read_bytes
+from ....parsing.text import decode_text
 from ..config.parser import parse_config
 
 
 def read_client_file(path: str) -> str:
     """Return the text of a file; for ``FILE#requirepass`` or ``FILE#masterauth``, that value. Raises OSError."""
     file, directive = split_path(path)
-    return extract_value(directive, read_bytes(file).decode(errors="replace").replace("\r\n", "\n"))
+    return extract_value(directive, decode_text(read_bytes(file)).replace("\r\n", "\n"))
 
 
 def split_path(path: str) -> tuple[str, str]:

@@ -8,7 +8,10 @@ import glob
 import re
 
 from ....host.accounts import ROOT, Account, acting_as
-from ....host.files import MAX_TEXT_BYTES, read_bytes, read_text
+from ....host.files import read_bytes, read_text
+from ....parsing.budget import Budget
+from ....parsing.limits import MAX_TEXT_BYTES
+from ....parsing.text import decode_text
 from ....trust.files import find_unsafe_part
 from ..config.parser import Config, parse_config
 
@@ -34,14 +37,17 @@ class ConfigReader:
     def read_include(self, pattern: str) -> list[tuple[str, str]]:
         """Return (path, text) of each file that ``include`` names.
 
-        As in the server, a pattern may match no file, but a plain path has to exist.
+        As in the server, a pattern may match no file, but a plain path has to exist. Also raises TextError.
         """
         files = []
         with acting_as(self._rights):
-            for path in sorted(glob.glob(pattern)) if re.search(r"[*?\[]", pattern) else [pattern]:
+            paths = sorted(glob.glob(pattern)) if re.search(r"[*?\[]", pattern) else [pattern]
+            # The parser counts only after all are read.
+            Budget().add_includes(len(paths))
+            for path in paths:
                 content = read_bytes(path, self._bytes_left)
                 self._bytes_left -= len(content)
-                files.append((path, content.decode("utf-8", "surrogateescape")))
+                files.append((path, decode_text(content)))
         for path, _text in files:
             self._lower_rights(path)
         return files

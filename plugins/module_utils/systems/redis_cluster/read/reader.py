@@ -18,10 +18,12 @@ from ....catalogue.reader import Reader
 from ....host import systemd
 from ....host.accounts import Account, acting_as
 from ....host.claims import check_plain_paths
+from ....host.exported_files import describe_undecoded
 from ....host.files import read_text
 from ....host.inspection import Node
 from ....host.process import HostError
 from ....host.process_table import describe_stopped_unit
+from ....parsing.text import has_undecoded
 from ..config.replies import NodeLine, parse_nodes
 from ..rules.shards import RedisMember
 from ..types import State
@@ -120,6 +122,10 @@ def _read_export(node: Node, instance: FoundInstance) -> Export:
     if not instance.is_foreign:
         raise HostError("the role redis_cluster manages this instance already")
     check_plain_paths([instance.program])
+    for name in instance.config.names:
+        # Of a user, only the hashes of the passwords are kept.
+        if name != "user" and (line := instance.config.find(name)) and line.path and has_undecoded(line.value):
+            raise HostError(describe_undecoded(f"{line.path}:{line.line}"))
     try:
         settings, password = read_former_settings(instance)
     except CommandError as error:

@@ -260,7 +260,7 @@ def _check_ports(run: Run, config: TomcatConfig, listeners: list[ports.Listener]
 def _read_live_secret(instance: InstanceConfig) -> Optional[str]:
     try:
         return parser.parse_server(
-            read_text(instance["server_xml"]["path"]), read_text(instance["environment"]["path"])
+            parser.read_xml(instance["server_xml"]["path"]), read_text(instance["environment"]["path"])
         ).secret
     except parser.ParseError:
         return None

@@ -7,6 +7,8 @@ from __future__ import annotations
 import functools
 import hashlib
 
+from ....parsing.text import encode_text
+
 DEFAULT_PACKET_SIZE = 8192
 MAX_PACKET_SIZE = 65536
 
@@ -14,7 +16,7 @@ MAX_PACKET_SIZE = 65536
 @functools.cache
 def hash_secret(secret: str) -> str:
     """Return two bytes in hex by which nodes compare secrets, or '' for no secret. They are too few to reveal it."""
-    return secret and hashlib.pbkdf2_hmac("sha256", secret.encode(), b"steadfast ajp", 10_000).hex()[:4]
+    return secret and hashlib.pbkdf2_hmac("sha256", encode_text(secret), b"steadfast ajp", 10_000).hex()[:4]
 
 
 def round_packet_size(size: int) -> int:

@@ -15,6 +15,7 @@ from typing import Optional
 from ....host.deletion import remove_file
 from ....host.files import diff_texts, read_bytes, write_atomically
 from ....host.paths import UnsafePathError, make_directories, open_parent
+from ....parsing.text import decode_text, encode_text
 from ....pipeline.rendered_files import mask_secrets
 from ....programs.stored import format_stored, parse_stored
 from ....trust.files import describe_unsafe_files, format_refusal
@@ -48,7 +49,7 @@ def read_path(path: str) -> Optional[str]:
     if os.path.islink(path):
         return _LINK + os.readlink(path)
     try:
-        return read_bytes(path).decode(errors="surrogateescape")
+        return decode_text(read_bytes(path))
     except FileNotFoundError:
         return None
 
@@ -66,7 +67,7 @@ def write_path(path: str, text: Optional[str], mode: int = 0o644, group: str = "
             os.symlink(text.removeprefix(_LINK), temporary, dir_fd=directory)
             os.replace(temporary, name, src_dir_fd=directory, dst_dir_fd=directory)
     else:
-        write_atomically(path, text.encode(errors="surrogateescape"), mode, group=group or "root")
+        write_atomically(path, encode_text(text), mode, group=group or "root")
 
 
 class FileSet:

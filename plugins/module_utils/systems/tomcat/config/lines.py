@@ -4,10 +4,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ....host.files import read_text
+from ....parsing.limits import MAX_LINES
+from ....parsing.text import TextError, check_text
 from ....pipeline.rendered_files import RenderedFile, format_location
 
 
@@ -35,8 +38,17 @@ class Remarks:
 
 
 def split_text(text: str, prefix: str) -> list[Line]:
-    """Return the lines of a text. Each place is ``prefix`` and the line number."""
-    return [Line(f"{prefix}{number}", line) for number, line in enumerate(text.split("\n"), 1)]
+    """Return the lines of a text. Each place is ``prefix`` and the line number. See also ``check_lines``."""
+    return [Line(f"{prefix}{number}", line) for number, line in enumerate(text.split("\n", MAX_LINES + 1), 1)]
+
+
+def check_lines(lines: Sequence[Line]) -> list[str]:
+    """Return an error if these are not the lines of a text within the limits. See ``check_text``."""
+    try:
+        check_text("\n".join(line.text for line in lines))
+    except TextError as error:
+        return [f"{lines[error.line - 1].where}: {error}"]
+    return []
 
 
 def split_rendered(file: RenderedFile) -> list[Line]:

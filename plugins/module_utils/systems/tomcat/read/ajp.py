@@ -16,6 +16,7 @@ from dataclasses import dataclass, replace
 from typing import Optional
 
 from ....host.peers import check_local_peer
+from ....parsing.text import encode_text
 
 CPING = 10
 FORWARD = 2
@@ -63,7 +64,7 @@ def build_packet(payload: bytes) -> bytes:
 
 def encode_string(text: str) -> bytes:
     """Return a string as AJP sends it: length, bytes, zero."""
-    raw = text.encode("utf-8")
+    raw = encode_text(text)
     return struct.pack(">H", len(raw)) + raw + b"\0"
 
 

@@ -8,7 +8,7 @@ import functools
 import glob
 import os
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Optional
 
@@ -17,11 +17,20 @@ from ....host.accounts import ROOT, Account, acting_as
 from ....host.files import read_text
 from ....host.inspection import Node
 from ....host.network import resolve_name
-from ....host.process import read_environment
+from ....host.process import HostError, read_environment
 from ....host.process_table import Process, read_program
+from ....parsing.budget import Budget
+from ....parsing.text import TextError
 from ....trust.commands import describe_unsafe_command
 from ..config.lines import Line, read_lines, split_text
-from ..config.mod_jk.apache_parser import Directive, Scope, parse_apache
+from ..config.mod_jk.apache_parser import (
+    Directive,
+    Scope,
+    join_continued,
+    parse_apache,
+    replace_defines,
+    split_arguments,
+)
 from ..config.mod_jk.layout import get_workers_file
 from ..config.mod_jk.parser import ParsedBalancer, parse_balancer, parse_live_files
 from ..config.mod_jk.types import Layout
@@ -32,8 +41,7 @@ from . import status
 MAIN_FILES = {"apache2.service": "/etc/apache2/apache2.conf", "httpd.service": "/etc/httpd/conf/httpd.conf"}
 #: Debian mounts these, whether they are defined or not.
 PACKAGED_WORKERS = ("jk-status", "jk-manager")
-_FOLLOWED = re.compile(r"""(?i)\s*(Include|IncludeOptional|ServerRoot|Define)\s+["']?([^\s"']+)["']?\s*"?([^"]*)""")
-_MAX_DEPTH = 10
+_FOLLOWED = re.compile(r"(?ai)(Include|IncludeOptional|ServerRoot|Define)\s+\S")
 
 
 @dataclass(frozen=True)
@@ -115,9 +123,9 @@ def _inspect_process(node: Node, process: Process) -> Optional[FoundApache]:
 
 
 def read_apache(unit: str, pid: int, main_file: str, root: str) -> Optional[FoundApache]:
-    """Return the Apache with this main file, or None if it mounts nothing but status workers."""
+    """Return the Apache with this main file, or None if it mounts nothing but status workers. Raises HostError."""
     defines = {**read_environment(pid), "ServerRoot": root}
-    lines = list(_read_with_includes(main_file, defines, 0))
+    lines = read_with_includes(main_file, defines)
     file = parse_apache(lines, {})
     if not any(directive.arguments[0] == "jk_module" for directive in file.main.find("loadmodule")):
         return None
@@ -140,20 +148,63 @@ def _list_ports(main: Scope) -> set[int]:
     return {int(port) for port in ports if port.isdecimal()} - {443}
 
 
-def _read_with_includes(path: str, defines: dict[str, str], depth: int) -> Iterator[Line]:
-    for where, raw_text in split_text(read_text(path), f"{os.path.realpath(path)}:"):
-        text = re.sub(r"\$\{(\w+)\}", lambda match: defines.get(match[1], match[0]), raw_text)
-        match = _FOLLOWED.match(text)
-        if match is None or depth > _MAX_DEPTH:
-            yield Line(where, text)
-        elif match[1].lower() == "serverroot":
-            defines["ServerRoot"] = match[2]
-        elif match[1].lower() == "define":
-            defines[match[2]] = match[3].strip()
+def read_with_includes(path: str, defines: dict[str, str]) -> list[Line]:
+    """Return the directives of a file and of all that it includes. Raises HostError past a limit, and in a loop.
+
+    ``defines`` has the variables and ServerRoot, and gets those of the files.
+    """
+    reader = _IncludeReader(defines)
+    reader.add_path(path)
+    return reader.lines
+
+
+class _IncludeReader:
+    def __init__(self, defines: dict[str, str]) -> None:
+        self.lines: list[Line] = []
+        self._defines = defines
+        self._budget = Budget()
+        self._find_paths = functools.cache(glob.glob)
+        self._resolve = functools.cache(os.path.realpath)
+        self._read_text = functools.cache(read_text)
+
+    def add_path(self, path: str) -> None:
+        """Add a file, or all files below a directory. Raises TextError if that path is open already."""
+        real_path = self._resolve(path)
+        with self._budget.opening(real_path):
+            if os.path.isdir(path):
+                self._add_paths([os.path.join(path, name) for name in os.listdir(path)])
+            else:
+                self._add_file(real_path, self._read_text(path))
+
+    def _add_paths(self, paths: Sequence[str]) -> None:
+        self._budget.add_includes(len(paths))
+        for path in sorted(paths):
+            self.add_path(path)
+
+    def _add_file(self, path: str, text: str) -> None:
+        try:
+            self._budget.add_text(text)
+        except TextError as error:
+            raise HostError(f"{path}:{error.line}: {error}") from None
+        for line in join_continued(split_text(text, f"{path}:")):
+            try:
+                if line.text and not line.text.startswith("#"):
+                    self._add_line(line)
+            except TextError as error:
+                raise HostError(f"{line.where}: {error}") from None
+
+    def _add_line(self, line: Line) -> None:
+        text = replace_defines(line.text, self._defines, self._budget)
+        if not _FOLLOWED.match(text):
+            self.lines.append(Line(line.where, text))
+            return
+        name, argument, *others = split_arguments(text)
+        if name.lower() == "serverroot":
+            self._defines["ServerRoot"] = argument
+        elif name.lower() == "define":
+            self._defines[argument] = "".join(others[:1])
         else:
-            pattern = os.path.join(defines["ServerRoot"], match[2])
-            for included in sorted(glob.glob(f"{pattern}/**" if os.path.isdir(pattern) else pattern, recursive=True)):
-                yield from _read_with_includes(included, defines, depth + 1)
+            self._add_paths(self._find_paths(os.path.join(self._defines["ServerRoot"], argument)))
 
 
 def list_host_addresses(node: Node) -> list[str]:

@@ -10,6 +10,7 @@ import ipaddress
 from collections.abc import Mapping
 from functools import partial
 
+from ....parsing.text import encode_text
 from ....pipeline.rendered_files import format_location
 from ..config.catalina import parser
 from ..config.catalina.types import InstanceConfig, TomcatParams
@@ -83,7 +84,7 @@ def _resolve_without_node(name: str) -> list[str]:
 
 
 def _digest(secret: str) -> str:
-    return secret and hashlib.sha256(secret.encode(errors="replace")).hexdigest()
+    return secret and hashlib.sha256(encode_text(secret)).hexdigest()
 
 
 def describe_cluster(states: Mapping[str, State]) -> str:

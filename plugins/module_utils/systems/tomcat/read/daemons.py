@@ -96,9 +96,11 @@ def describe_tomcat(node: Node, tomcat: FoundTomcat, name: str, label: str, *, i
             server = tomcat.server
         except ParseError as error:
             facts = None
+            location = tomcat.locate(error.line)
             if error.is_malformed:
-                location = tomcat.locate(error.line)
                 daemon["config_errors"] = [Fault(rule="config-invalid", text=str(error), subject="", location=location)]
+            else:
+                daemon["not_checked"].append(f"its files, because of {location}: {error}")
         else:
             applications = {
                 to_context_path(entry.name): "" if entry.is_distributable else entry.descriptor

@@ -21,12 +21,14 @@ from xml.etree import ElementTree
 from ....host import systemd
 from ....host.accounts import acting_as
 from ....host.claims import check_plain_paths
-from ....host.files import MAX_ARCHIVE_BYTES, hash_file, read_blocks, read_text
+from ....host.exported_files import COMMENT_ANYWHERE, COMMENT_ON_OWN_LINE, export_text
+from ....host.files import hash_file, read_blocks, read_text
 from ....host.inspection import Node
 from ....host.process import HostError, read_environment
 from ....host.process_table import read_program
 from ....host.process_unit import find_supervisor, format_unit
 from ....host.secret_lines import is_plain_value
+from ....parsing.limits import MAX_ARCHIVE_BYTES
 from ....pipeline.rendered_files import format_mark
 from ..config.catalina import parser
 from ..config.catalina.edit import edit_tags
@@ -143,10 +145,11 @@ def export_apache(apache: FoundApache) -> ApacheExport:
         raise HostError("all workers have to be in the JkWorkersFile. Move each JkWorkerProperty there")
     if apache.parsed.errors:
         raise HostError("; ".join(apache.parsed.errors))
-    if format_mark("mod_jk") in read_text(apache.workers_file):
+    workers_text = export_text(apache.workers_file, read_text(apache.workers_file), COMMENT_ANYWHERE)
+    if format_mark("mod_jk") in workers_text:
         raise HostError("the role manages this Apache already")
     paths = {directive.where.rpartition(":")[0] for directive in apache.list_directives()} - {""}
-    seconds = re.findall(r"(?m)^\s*worker\.maintain\s*=\s*(\d+)", read_text(apache.workers_file))
+    seconds = re.findall(r"(?m)^[ \t]*worker\.maintain[ \t]*=[ \t]*(\d+)", workers_text)
     return ApacheExport(
         config_dir=os.path.dirname(apache.main_file).removesuffix("/conf"),
         workers={name: worker.directives for name, worker in file.workers.items()},
@@ -154,7 +157,7 @@ def export_apache(apache: FoundApache) -> ApacheExport:
         mounted=sorted({mount.worker for site in apache.parsed.sites for mount in site.mounts}),
         maintain_seconds=int(seconds[-1]) if seconds else 60,
         conf_file=main.find("jkworkersfile")[-1].where.rpartition(":")[0],
-        files={path: read_text(path) for path in sorted(paths)},
+        files={path: export_text(path, read_text(path), COMMENT_ON_OWN_LINE) for path in sorted(paths)},
     )
 
 
@@ -318,7 +321,7 @@ def _has_first_page(tomcat: FoundTomcat, application: FoundApplication) -> bool:
 
 def _format_context(application: FoundApplication) -> str:
     """Return the element with which an application runs from where it is."""
-    text = read_text(application.context_file or f"{application.directory}/META-INF/context.xml")
+    text = parser.read_xml(application.context_file or f"{application.directory}/META-INF/context.xml")
     context = parser.parse_xml(text or "<Context/>").root
     context.attrib.update(path=to_context_path(application.name), docBase=application.directory or application.archive)
     return ElementTree.tostring(context, encoding="unicode")

@@ -17,14 +17,17 @@ from typing import Optional
 
 from ....host import systemd
 from ....host.accounts import ROOT, Account, acting_as, find_unit_account
-from ....host.files import read_text
+from ....host.files import read_optional_bytes, read_text
 from ....host.inspection import Node
 from ....host.peers import is_unit_process
 from ....host.process import HostError
 from ....host.process_table import Process
 from ....host.process_unit import ProcessUnit, describe_process
+from ....parsing.budget import Budget
+from ....parsing.text import TextError, find_line, show_undecoded
+from ....parsing.xml_text import remove_comments
 from ..config.catalina import parser
-from ..config.catalina.edit import remove_comments, set_receiver_port
+from ..config.catalina.edit import set_receiver_port
 from ..config.catalina.types import Needs
 from ..config.catalina.war import Content, add_context_needs, inspect_archive, parse_needs, to_context_path
 from .units import InstanceUnit
@@ -63,7 +66,7 @@ class FoundApplication:
     def is_distributable(self) -> bool:
         """Whether its web.xml has <distributable/>. An archive that cannot be read is not said to lack it."""
         if self.directory:
-            return "<distributable" in remove_comments(read_text(self.descriptor))
+            return "<distributable" in _read_tags(self.descriptor)
         return self._content.is_distributable or bool(self._content.errors)
 
     @cached_property
@@ -72,10 +75,10 @@ class FoundApplication:
         context_file = self.context_file or (self.directory and f"{self.directory}/META-INF/context.xml")
         try:
             if self.directory:
-                needs: Optional[Needs] = parse_needs(parser.parse_xml(read_text(self.descriptor)).root)
+                needs: Optional[Needs] = parse_needs(parser.parse_xml(parser.read_xml(self.descriptor)).root)
             else:
                 needs = self._content.needs
-            context = read_text(context_file) if context_file else ""
+            context = parser.read_xml(context_file) if context_file else ""
             return add_context_needs(needs, parser.parse_xml(context).root) if needs and context else needs
         except (parser.ParseError, OSError):
             return None
@@ -127,14 +130,14 @@ class FoundTomcat:
     @cached_property
     def properties(self) -> dict[str, str]:
         """Java's system properties."""
-        in_file = re.findall(r"(?m)^([\w.-]+) *= *(\S+)", read_text(f"{self.base}/conf/catalina.properties"))
+        in_file = parser.parse_properties(read_optional_bytes(f"{self.base}/conf/catalina.properties"))
         given = [option[2:].partition("=")[::2] for option in self.options if option.startswith("-D")]
-        return {**dict(given), **dict(in_file), "catalina.base": self.base, "catalina.home": self.home}
+        return {**dict(given), **in_file, "catalina.base": self.base, "catalina.home": self.home}
 
     @cached_property
     def server_xml(self) -> str:
         """The text of server.xml. A receiver whose port was in use has the one that it has taken instead."""
-        text = read_text(f"{self.base}/conf/server.xml")
+        text = parser.read_xml(f"{self.base}/conf/server.xml")
         server = parser.parse_server(self._expand(text))
         if not server.receiver or server.receiver.port in self.ports:
             return text
@@ -152,11 +155,17 @@ class FoundTomcat:
         return parser.parse_server(text)
 
     def _expand(self, text: str) -> str:
-        return re.sub(
-            r"\$\{([\w.-]+)(:-[^}]*)?\}",
-            lambda match: html.escape(self.properties[match[1]]) if match[1] in self.properties else match[0],
-            text,
-        )
+        budget = Budget()
+
+        def replace_property(match: re.Match[str]) -> str:
+            try:
+                return budget.add_expansion(html.escape(show_undecoded(self.properties[match[1]])))
+            except KeyError:
+                return match[0]
+            except TextError as error:
+                raise parser.ParseError(str(error), find_line(text, match.start())) from None
+
+        return re.sub(r"\$\{([\w.-]+)(:-(?:[^$}]|\$(?!\{))*)?\}", replace_property, text)
 
     def locate(self, line: int) -> str:
         """Return ``FILE:LINE`` in server.xml."""
@@ -176,7 +185,7 @@ class FoundTomcat:
             sources = {os.path.basename(path).removesuffix(".war"): ("", "") for path in glob.glob(f"{app_base}/*")}
             for path in glob.glob(os.path.join(self.base, host.get("xmlBase", f"conf/*/{host.get('name')}"), "*.xml")):
                 with contextlib.suppress(parser.ParseError):  # Tomcat does not deploy it either.
-                    context = parser.parse_xml(self._expand(read_text(path))).root
+                    context = parser.parse_xml(self._expand(parser.read_xml(path))).root
                     sources[os.path.basename(path).removesuffix(".xml")] = (context.get("docBase", ""), path)
             for context in host.findall("Context"):
                 name = context.get("path", "").strip("/").replace("/", "#") or "ROOT"
@@ -216,8 +225,15 @@ def _rank(tomcat: FoundTomcat) -> tuple[bool, int]:
 
 def _is_member(tomcat: FoundTomcat) -> bool:
     with acting_as(tomcat.account):
-        text = read_text(f"{tomcat.base}/conf/server.xml")
-    return bool(re.search(r"AJP/1\.3|\.ajp\.|<Cluster", remove_comments(text)))
+        return bool(re.search(r"AJP/1\.3|\.ajp\.|<Cluster", _read_tags(f"{tomcat.base}/conf/server.xml")))
+
+
+def _read_tags(path: str) -> str:
+    """Return an XML file without its comments, for a search. A file with an error still tells what it is about."""
+    try:
+        return remove_comments(parser.read_xml(path))
+    except parser.ParseError:
+        return remove_comments(read_text(path))
 
 
 def _inspect_process(node: Node, process: Process, processes: Sequence[Process]) -> FoundTomcat:

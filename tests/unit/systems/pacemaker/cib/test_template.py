@@ -47,7 +47,7 @@ def make_set(tag: str, name: str, attributes: str = 'id="s"', rule: str = "") ->
 
 RULE = '<rule id="r" score="0"><rsc_expression id="e" class="ocf"/></rule>'
 ERRORS = [
-    ("resources", '<primitive id="a" description="a & b"/>', "invalid XML"),
+    ("resources", '<primitive id="a" description="a & b"/>', "the XML is not well-formed"),
     ("resources", "# a comment", "only elements"),
     ("resources", '<primitve id="a"/>', "did you mean 'primitive'"),
     ("resources", f"<primitive {DUMMY}/>", "needs the attribute id"),

@@ -4,13 +4,14 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Optional
 from xml.etree.ElementTree import Element, TreeBuilder
 from xml.parsers import expat
 
+from .....parsing.text import TextError
+from .....parsing.xml_text import MalformedError, check_xml, remove_comments
 from .....pipeline.errors import ValidationError, suggest
 from .....pipeline.rendered_files import RenderedFile, format_location
 from .elements import find_secret_owners, get_id, has_rule, list_primitives, read_agent_name
@@ -70,7 +71,7 @@ def parse_template(file: Optional[RenderedFile]) -> CibTemplate:
     """Return new elements for a rendered template. Raises ValidationError, which names the line."""
     file = file or describe_xml("")
     cib = Element("cib")
-    if not re.sub(r"(?s)<!--.*?-->", "", file["text"]).strip():
+    if not remove_comments(file["text"]).strip():
         return CibTemplate(file, cib, {})
     root, lines = _parse_xml(file)
     cib.append(root)
@@ -103,12 +104,15 @@ def _parse_xml(file: RenderedFile) -> tuple[Element, dict[Element, int]]:
     parser.CharacterDataHandler = refuse_text
     parser.StartDoctypeDeclHandler = refuse_text
     try:
-        parser.Parse(file["text"], True)
-    except expat.ExpatError as error:
+        check_xml(file["text"])
+    except MalformedError as error:
         raise ValidationError(
-            f"{format_location(file, error.lineno)}: invalid XML: {expat.ErrorString(error.code)}. "
+            f"{format_location(file, error.line)}: {error}. "
             "Put all into one <configuration>, close each element, and give values the filter 'escape'"
         ) from None
+    except TextError as error:
+        raise ValidationError(f"{format_location(file, error.line)}: {error}") from None
+    parser.Parse(file["text"], True)
     return builder.close(), lines
 
 

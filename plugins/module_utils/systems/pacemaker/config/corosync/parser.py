@@ -10,6 +10,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import NamedTuple, Optional
 
+from .....parsing.budget import check_depth, check_key_length
+from .....parsing.text import BYTE_ORDER_MARK, HAS_BYTE_ORDER_MARK, TextError, check_text
+
 #: key, such as ``nodelist.node.0.ring0_addr`` -> value
 Keys = Mapping[str, str]
 MAX_LINKS = 8
@@ -53,7 +56,8 @@ class Section:
 
     def get(self, name: str, default: str = "") -> str:
         """Return the value of an option."""
-        return self.options[name].value if name in self.options else default
+        option = self.options.get(name)
+        return option.value if option else default
 
     def find_sections(self, *path: str) -> list[Section]:
         """Return all sections at a path below this one, such as ``("totem", "interface")``."""
@@ -91,13 +95,19 @@ class Config:
 
 def parse_config(text: str) -> Config:
     """Parse the text of a corosync.conf. Raises ParseError. No message shows a value, which may be a secret."""
-    config = Config(_parse_sections(text))
+    if text.startswith(BYTE_ORDER_MARK):
+        raise ParseError(1, HAS_BYTE_ORDER_MARK)
+    try:
+        check_text(text)
+        config = Config(_parse_sections(text))
+    except TextError as error:
+        raise ParseError(error.line, str(error)) from None
     _collect_keys(config, config.root, "")
     return config
 
 
 def _parse_sections(text: str) -> Section:
-    """Return the tree of sections and options of a corosync.conf. Raises ParseError."""
+    """Return the tree of sections and options of a corosync.conf. Raises ParseError and TextError."""
     stack = [Section("", 0)]
     for number, raw_line in enumerate(text.split("\n"), start=1):
         line = raw_line.removesuffix("\r").strip(_BLANKS)
@@ -108,6 +118,8 @@ def _parse_sections(text: str) -> Section:
             section = Section(line[:-1].rstrip(f"{_BLANKS}:"), number)
             if not section.name:
                 raise ParseError(number, "the name of the section must be on the same line as '{'")
+            check_depth(len(stack), "sections", number)
+            check_key_length(sum(len(entry.name) + 1 for entry in (*stack[1:], section)), number)
             stack[-1].children.append(section)
             stack.append(section)
         elif re.match(r"[^{:]*:", line):

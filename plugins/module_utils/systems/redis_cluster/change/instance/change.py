@@ -24,6 +24,7 @@ from .....host.ownership import give_tree, set_owner
 from .....host.paths import make_directories, open_parent
 from .....host.process import HostError, Run, poll
 from .....host.systemd import mark_stop, read_journal, systemctl
+from .....parsing.text import encode_text
 from .....uninstall.record import forbid_return
 from ...config.directives import LOAD_MODULE
 from ...config.entries import list_instance_entries
@@ -152,7 +153,7 @@ class InstanceChange:
                 for error in replies[-1]:
                     if isinstance(error, CommandError):
                         raise error
-                write_atomically(f"{local.runtime_dir}/known.acl", self._desired.acl_text.encode(), 0o600)
+                write_atomically(f"{local.runtime_dir}/known.acl", encode_text(self._desired.acl_text), 0o600)
         if not difference.replaces_server:
             self.write_files()
 
@@ -165,7 +166,7 @@ class InstanceChange:
         self.start()
 
     def _write_acl(self, group: str) -> None:
-        write_atomically(self._instance["acl"]["path"], self._desired.acl_text.encode(), 0o640, group=group)
+        write_atomically(self._instance["acl"]["path"], encode_text(self._desired.acl_text), 0o640, group=group)
 
     def write_files(self) -> None:
         """Write redis.conf, ACL file and unit, and make the user of the server the owner of the data."""
@@ -176,7 +177,7 @@ class InstanceChange:
         foreign = list_foreign(data_dir, list_instance_entries(self._desired.config_text))
         give_tree(data_dir, account.pw_uid, account.pw_gid, foreign)
         own_file = f"{data_dir}/redis.conf"
-        write_atomically(own_file, self._remove_managed_lines(own_file).encode(), 0o600, account.pw_name, group)
+        write_atomically(own_file, encode_text(self._remove_managed_lines(own_file)), 0o600, account.pw_name, group)
         self._write_acl(group)
         write_atomically(self._instance["config"]["path"], self._desired.config_text.encode(), 0o640, group=group)
         unit_path = self._instance["unit"]["path"]

@@ -15,6 +15,7 @@ from .....host.copies import copy_file
 from .....host.deletion import remove_file
 from .....host.files import read_text, replacing_file, write_atomically
 from .....host.paths import make_directories, open_parent
+from .....parsing.text import encode_text
 from ...config.guard import CLEAN_STOP, RECORD, has_lost_writes
 from ...config.keys import format_keys
 from ...config.parser import Config, quote_word
@@ -169,7 +170,7 @@ def prepare_files(config: Config, preparations: Collection[Preparation]) -> None
         # As the server writes it when another instance answers at an address.
         text = re.sub(rf"(?m)^({master}) [^,\s]+(\S*) (\S+)", r"\1 :0@0\2 \3,noaddr", read_text(nodes_conf))
         owner = os.stat(config.get("dir"))
-        write_atomically(nodes_conf, text.encode(), 0o600, owner.st_uid, owner.st_gid)
+        write_atomically(nodes_conf, encode_text(text), 0o600, owner.st_uid, owner.st_gid)
 
 
 def _read_key_checksums(client: Client) -> str:

@@ -17,6 +17,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from .....host.accounts import find_account
+from .....parsing.text import encode_text
 from .....pipeline.errors import find_nearest
 from ...config.directives import LOAD_MODULE
 from ...config.instance import InstanceFiles, ServerSettings
@@ -94,7 +95,7 @@ def _start_test_server(binary: str, user: str, files: InstanceFiles) -> ServerSe
         password=config.get("masterauth"), renamed=config.renamed_commands, account=account, server_uids=[account.uid]
     )
     with make_server_dir() as directory, tempfile.TemporaryFile() as log:
-        Path(directory, "users.acl").write_text(files.acl_text, encoding="utf-8")
+        Path(directory, "users.acl").write_bytes(encode_text(files.acl_text))
         with run_server(account, [binary], _format_sandbox_config(config, directory), directory, log) as process:
             deadline = time.monotonic() + START_SECONDS
             try:

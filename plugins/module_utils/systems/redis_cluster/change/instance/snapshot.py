@@ -17,9 +17,10 @@ from typing import IO
 from .....host.accounts import Account, find_account
 from .....host.copies import copy_file
 from .....host.deletion import remove_tree
-from .....host.files import MAX_TEXT_BYTES, write_atomically
+from .....host.files import write_atomically
 from .....host.ownership import give_tree
 from .....host.paths import UnsafePathError
+from .....parsing.limits import MAX_TEXT_BYTES
 from .....trust.commands import PATH, describe_unsafe_command
 from .....trust.files import describe_unsafe_files
 from ...config.directives import LOAD_MODULE

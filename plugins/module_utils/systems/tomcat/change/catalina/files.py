@@ -89,7 +89,7 @@ def has_same_environment(instance: InstanceConfig) -> bool:
 def has_only_lost_peers(instance: InstanceConfig) -> bool:
     """Return whether the only change of server.xml and environment is that all static peers have left."""
     try:
-        present = parser.parse_xml(read_text(instance["server_xml"]["path"])).root
+        present = parser.parse_xml(parser.read_xml(instance["server_xml"]["path"])).root
         rendered = parser.parse_xml(instance["server_xml"]["text"]).root
     except parser.ParseError:
         return False

@@ -14,9 +14,10 @@ import re
 import tempfile
 from collections.abc import Iterator, Mapping
 
-from .....host.files import MAX_TEXT_BYTES, read_text
+from .....host.files import read_text
 from .....host.includes import describe_unsafe_config
 from .....host.process import Run
+from .....parsing.limits import MAX_TEXT_BYTES
 from .....trust.commands import describe_unsafe_command
 from .....trust.files import describe_unsafe_files
 from ...config.file_set import File, read_path, write_path

@@ -13,7 +13,7 @@ import time
 from collections.abc import Iterable
 
 from .....host import systemd
-from .....host.files import hash_file, read_text
+from .....host.files import hash_file, read_exact_text, read_text
 from .....host.listeners import read_tcp_listeners
 from .....host.process import HostError, Run, poll
 from .....pipeline.errors import suggest
@@ -279,7 +279,7 @@ class Apache:
 
     def _back_up_foreign_files(self) -> None:
         for path in self.files.list_differing_paths():
-            text = "" if os.path.islink(path) or path.endswith(".pem") else read_text(path)
+            text = "" if os.path.islink(path) or path.endswith(".pem") else read_exact_text(path)
             if text and format_mark("mod_jk") not in text.partition("\n")[0]:
                 write_path(f"{path}.{time.strftime('%Y-%m-%d@%H:%M:%S')}~", text, 0o600)
 

@@ -8,19 +8,16 @@ import html
 import re
 from collections.abc import Callable
 
+from .....parsing.xml_text import remove_comments
+
 _CHANNEL = "org.apache.catalina.tribes.group.GroupChannel"
 _RECEIVER = "org.apache.catalina.tribes.transport.nio.NioReceiver"
-
-
-def remove_comments(text: str) -> str:
-    """Return XML without its comments."""
-    return re.sub(r"(?s)<!--.*?-->", "", text)
 
 
 def edit_tags(text: str, name: str, edit: Callable[[str], str]) -> str:
     """Return XML with each start tag of this name edited, except in comments."""
     return re.sub(
-        rf"""(?s)<!--.*?-->|(<{name}(?=[\s/>])(?:"[^"]*"|'[^']*'|[^>"'])*>)""",
+        rf"""(?s)<!--.*?(?:-->|\Z)|(<{name}(?=[\s/>])(?:"[^"]*"|'[^']*'|[^>"'])*>)""",
         lambda match: edit(match[1]) if match[1] else match[0],
         text,
     )

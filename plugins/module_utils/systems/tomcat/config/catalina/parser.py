@@ -4,18 +4,22 @@
 
 from __future__ import annotations
 
+import contextlib
 import re
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Optional
 from xml.etree import ElementTree
 from xml.etree.ElementTree import Element
 from xml.parsers import expat
 
+from .....host.files import read_optional_bytes
+from .....parsing.text import TextError
+from .....parsing.xml_text import MalformedError, check_xml, decode_xml
 from ..ajp_settings import DEFAULT_PACKET_SIZE, hash_secret
 from ..ports import Listener
 
-_PROPERTY = re.compile(r"\$\{([^}]*)\}")
+_PROPERTY = re.compile(r"\$\{([^{}]*)\}")
 #: Interceptors that change or filter messages, and the attributes that decide who can read a message.
 _SHARED_INTERCEPTORS = [f"{name}Interceptor" for name in ("Encrypt", "Gzip", "Fragmentation", "Order", "DomainFilter")]
 _SHARED = ("address", "port", "domain", "encryptionAlgorithm")
@@ -24,6 +28,11 @@ _ASSIGNMENT = re.compile(
     r"""^[ \t]*(\w+)[ \t]*=[ \t]*((?:"(?:[^"\\]|\\.)*"[ \t]*|'[^']*'[ \t]*)*)((?:[^\\\n]|\\.)*)""",
     re.MULTILINE | re.DOTALL,
 )
+#: A comment gives an empty group.
+_JAVA_LINE = re.compile(r"(?m)^[ \t\f]*(?:[#!].*|((?:[^\\\n]|\\[\s\S])*))")
+_JAVA_PROPERTY = re.compile(r"((?:[^\\=: \t\f]|\\.)+)[ \t\f]*[=:]?[ \t\f]*(.*)")
+_JAVA_ESCAPE = re.compile(r"\\(?:u([0-9A-Fa-f]{4})|(.))")
+_JAVA_CONTROLS = {"t": "\t", "n": "\n", "f": "\f", "r": "\r"}
 
 
 class ParseError(ValueError):
@@ -105,24 +114,60 @@ def parse_xml(text: str) -> Document:
     parser.EndElementHandler = builder.end
     parser.CharacterDataHandler = builder.data
     parser.ExternalEntityRefHandler = refuse_entity
-    try:
-        parser.Parse(text, True)
-    except expat.ExpatError as error:
-        raise ParseError(
-            f"the XML is not well-formed: {expat.ErrorString(error.code)}", error.lineno, is_malformed=True
-        ) from None
+    with _raising_parse_error():
+        check_xml(text)
+    parser.Parse(text, True)
     return Document(builder.close(), lines)
+
+
+def read_xml(path: str) -> str:
+    """Return the text of an XML file in any encoding, or '' if it does not exist. Raises ParseError and OSError."""
+    data = read_optional_bytes(path)
+    with _raising_parse_error():
+        return decode_xml(data).replace("\r\n", "\n").replace("\r", "\n") if data else ""
+
+
+@contextlib.contextmanager
+def _raising_parse_error() -> Iterator[None]:
+    try:
+        yield
+    except TextError as error:
+        raise ParseError(str(error), error.line, is_malformed=isinstance(error, MalformedError)) from None
+
+
+def parse_properties(data: bytes) -> dict[str, str]:
+    """Return the names and values of a file such as catalina.properties. Source: java.util.Properties.load."""
+
+    def resolve_escapes(text: str) -> str:
+        return (
+            _JAVA_ESCAPE.sub(
+                lambda match: chr(int(match[1], 16)) if match[1] else _JAVA_CONTROLS.get(match[2], match[2]), text
+            )
+            .encode("utf-16", "surrogatepass")
+            .decode("utf-16", "replace")
+        )
+
+    properties = {}
+    for line in _JAVA_LINE.findall(re.sub(r"\r\n?", "\n", data.decode("iso-8859-1"))):
+        joined = re.sub(r"\\\n[ \t\f]*|(\\.)", r"\1", line)
+        if match := _JAVA_PROPERTY.match(joined):
+            properties[resolve_escapes(match[1])] = resolve_escapes(match[2])
+    return properties
 
 
 def parse_environment(text: str) -> dict[str, Assignment]:
     """Return the variables of an environment file, as systemd reads them. The last assignment wins."""
     variables = {}
+    line = 1
+    position = 0
     for match in _ASSIGNMENT.finditer(text):
+        line += text.count("\n", position, match.start())
+        position = match.start()
         value = ""
         for double, single in re.findall(r""""((?:[^"\\]|\\.)*)"|'([^']*)'""", match[2], re.DOTALL):
             value += single or re.sub(r'\\(["\\`$])|\\\n', r"\1", double)
         value += re.sub(r"\\\n|\\(.)", r"\1", match[3].rstrip())
-        variables[match[1]] = Assignment(value, text.count("\n", 0, match.start()) + 1)
+        variables[match[1]] = Assignment(value, line)
     return variables
 
 

@@ -15,12 +15,14 @@ from typing import Literal
 from xml.etree import ElementTree
 
 from .....host.paths import open_regular_file
+from .....parsing.limits import MAX_CHARACTERS
+from .....parsing.text import TextError
+from .....parsing.xml_text import check_xml
 from .types import Needs
 
 #: The package of the servlet API; empty if either will do, or if it is not known.
 Api = Literal["javax", "jakarta", ""]
 
-MAX_DESCRIPTOR = 4 << 20
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]*(#[A-Za-z0-9_.-]+)*(##[A-Za-z0-9_.-]+)?")
 _JNDI = ("Environment", "Resource", "ResourceLink")
 
@@ -63,10 +65,14 @@ def is_valid_name(name: str) -> bool:
 def _read_xml(archive: zipfile.ZipFile, name: str, tag: str) -> ElementTree.Element | None:
     if name not in archive.namelist():
         return None
-    if archive.getinfo(name).file_size > MAX_DESCRIPTOR:
+    if archive.getinfo(name).file_size > MAX_CHARACTERS:
         raise ValueError(f"{name} has {archive.getinfo(name).file_size} bytes, which is too large for a descriptor")
+    data = archive.read(name)
     try:
-        root = ElementTree.fromstring(archive.read(name))  # noqa: S314 - bounded size; expat loads no external entity
+        check_xml(data)
+        root = ElementTree.fromstring(data)  # noqa: S314 - within limits; expat loads no external entity
+    except TextError as error:
+        raise ValueError(f"{name}:{error.line}: {error}") from None
     except ElementTree.ParseError as error:
         raise ValueError(f"{name} is not well-formed: {error}") from None
     if root.tag.rpartition("}")[2] != tag:

@@ -9,14 +9,17 @@ A module in ``<IfModule NAME>`` counts as loaded. What depends on another condit
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Optional
 
-from ..lines import Line
+from .....parsing.budget import Budget, check_depth
+from .....parsing.text import BYTE_ORDER_MARK, HAS_BYTE_ORDER_MARK, TextError, check_line_length
+from ..lines import Line, check_lines
 from ..ports import is_wildcard
 
-_ARGUMENT = re.compile(r""""((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|(\S+)""")
+_ARGUMENT = re.compile(r""""((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|(\S+)""", re.ASCII)
+_VARIABLE = re.compile(r"\$\{(\w+)\}")
 #: Sections that only say which requests their directives are for.
 _PLAIN_SECTIONS = re.compile(r"virtualhost|(location|directory|files)(match)?|require(all|any|none)|limit(except)?")
 #: Directives that decide which site gets a request, and where it goes from there.
@@ -112,25 +115,34 @@ def list_host_names(server_name: str, aliases: Iterable[str]) -> list[str]:
     return [name.lower() for name in (re.sub(r"^\w+://|:\d+$", "", server_name), *aliases) if name]
 
 
-def _join_continued(lines: Iterable[Line]) -> Iterator[Line]:
+def join_continued(lines: Iterable[Line]) -> Iterator[Line]:
     """Yield the logical lines. A backslash at the end continues a line, also a comment."""
     where = ""
-    text = ""
+    parts = []
     for line in lines:
         where = where or line.where
-        text = text + line.text.rstrip("\r")
-        if text.endswith("\\"):
-            text = text[:-1]
-        else:
-            yield Line(where, text.strip())
+        text = line.text.rstrip("\r")
+        parts.append(text.removesuffix("\\"))
+        if not text.endswith("\\"):
+            yield Line(where, "".join(parts).lstrip())
             where = ""
-            text = ""
+            parts = []
+    if parts:
+        yield Line(where, "".join(parts).lstrip())
 
 
-def _split_arguments(text: str) -> list[str]:
+def split_arguments(text: str) -> list[str]:
+    """Return the words of a line, without their quotation marks."""
     return [
         bare or re.sub(r"""\\(["'\\])""", r"\1", double or single) for double, single, bare in _ARGUMENT.findall(text)
     ]
+
+
+def replace_defines(text: str, defines: Mapping[str, str], budget: Budget) -> str:
+    """Return a line with the value of each ``${NAME}`` that is known. Raises TextError."""
+    return _VARIABLE.sub(
+        lambda match: budget.add_expansion(defines[match[1]]) if match[1] in defines else match[0], text
+    )
 
 
 def _is_conditional(section: Directive) -> bool:
@@ -139,17 +151,29 @@ def _is_conditional(section: Directive) -> bool:
     return not _PLAIN_SECTIONS.fullmatch(section.name)
 
 
-def parse_apache(lines: Iterable[Line], defines: dict[str, str]) -> ApacheFile:
+def parse_apache(lines: Sequence[Line], defines: dict[str, str]) -> ApacheFile:
     """Parse one file. ``defines`` has the variables of ``Define`` in earlier files, and gets those of this one."""
-    parsed = ApacheFile()
+    parsed = ApacheFile(errors=check_lines(lines))
+    if parsed.errors:
+        return parsed
+    budget = Budget()
     sections = list[Directive]()
     scope = parsed.main
-    for where, raw_text in _join_continued(lines):
-        if not raw_text or raw_text.startswith("#"):
+    for where, raw_text in join_continued(lines):
+        if raw_text.startswith(BYTE_ORDER_MARK):
+            parsed.errors.append(f"{where}: {HAS_BYTE_ORDER_MARK}")
+        text = raw_text.removeprefix(BYTE_ORDER_MARK).strip()
+        if not text or text.startswith("#"):
             continue
-        text = re.sub(r"\$\{(\w+)\}", lambda match: defines.get(match[1], match[0]), raw_text)
+        try:
+            check_depth(len(sections), "sections")
+            text = replace_defines(text, defines, budget)
+            check_line_length(len(text))
+        except TextError as error:
+            parsed.errors.append(f"{where}: {error}")
+            return parsed
         is_section = text.startswith("<")
-        name, *arguments = _split_arguments(text[1:].rpartition(">")[0] if is_section else text) or [""]
+        name, *arguments = split_arguments(text[1:].rpartition(">")[0] if is_section else text) or [""]
         directive = Directive(name.lower(), arguments, where)
         if not is_section:
             _add_directive(directive, sections, scope, parsed)

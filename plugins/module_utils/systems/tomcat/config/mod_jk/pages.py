@@ -8,6 +8,7 @@ import hashlib
 from collections.abc import Collection, Mapping, Sequence
 from fnmatch import fnmatchcase
 
+from .....parsing.text import encode_text
 from .....pipeline.errors import ValidationError
 from .parser import ParsedBalancer, ParsedSite, find_worker
 from .types import Backend, Page, VerifyPage, WorkerUse
@@ -65,7 +66,7 @@ def describe_page(parsed: ParsedBalancer, site: ParsedSite, path: str, by_worker
         excluded_addresses=[other.host.address for other in parsed.sites if other.host.port == host.port],
         may_deny=host.may_deny,
         access_rules=[rule for rule in host.access_rules if rule not in ("require all granted", "allow from all")],
-        rewrite_checksum=hashlib.sha256("\n".join(host.rewrite_rules).encode()).hexdigest()[:8],
+        rewrite_checksum=hashlib.sha256(encode_text("\n".join(host.rewrite_rules))).hexdigest()[:8],
         members=members,
         cookie=directives.get("session_cookie", "JSESSIONID"),
         sticky=directives.get("sticky_session") != "false",

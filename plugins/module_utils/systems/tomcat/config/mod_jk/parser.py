@@ -10,7 +10,8 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from typing import NamedTuple, Optional
 
-from ..lines import Line, Remarks, read_lines, split_rendered
+from .....parsing.text import BYTE_ORDER_MARK, HAS_BYTE_ORDER_MARK
+from ..lines import Line, Remarks, check_lines, read_lines, split_rendered
 from ..ports import format_endpoint, to_local_address
 from .apache_parser import Scope, VirtualHost, parse_apache
 from .layout import get_workers_file
@@ -103,10 +104,11 @@ def parse_balancer(
         for pattern in expand_pattern(path)
     ]
     parsed_sites = []
+    is_copied_to_all = main.get("jkmountcopy").lower() == "all"
     for path, file in files.items():
         for host in file.virtual_hosts:
             # The mounts of the main server apply to a virtual host only if it asks for them.
-            inherits = main.get("jkmountcopy").lower() == "all" or host.scope.get("jkmountcopy").lower() == "on"
+            inherits = is_copied_to_all or host.scope.get("jkmountcopy").lower() == "on"
             mounts = (main_mounts if inherits else []) + _list_mounts(host.scope, mount_files, unchecked)
             parsed_sites.append(ParsedSite(host, path, mounts))
     status_site, status_url = _find_status_worker((site for site in parsed_sites if not site.path), workers)
@@ -116,7 +118,11 @@ def parse_balancer(
         sites=[site for site in parsed_sites if status_site is None or site.host.scope is not status_site.host.scope],
         status_site=status_site,
         status_url=status_url,
-        errors=[*workers.errors, *(error for file in files.values() for error in file.errors)],
+        errors=[
+            *workers.errors,
+            *(error for file in files.values() for error in file.errors),
+            *(error for lines in mount_files.values() for error in _check_mount_file(lines)),
+        ],
         remarks=Remarks(workers.remarks.ignored, unchecked),
     )
 
@@ -135,6 +141,11 @@ def _list_mounts(scope: Scope, mount_files: Mapping[str, Sequence[Line]], unchec
                 path, worker = directive.arguments
                 mounts += [ParsedMount(pattern, worker, directive.where) for pattern in expand_pattern(prefix + path)]
     return mounts
+
+
+def _check_mount_file(lines: Sequence[Line]) -> list[str]:
+    marked = [line for line in lines[:1] if line.text.startswith(f"{BYTE_ORDER_MARK}/")]
+    return check_lines(lines) + [f"{line.where}: {HAS_BYTE_ORDER_MARK}" for line in marked]
 
 
 def _parse_mount_file(lines: Iterable[Line]) -> list[ParsedMount]:

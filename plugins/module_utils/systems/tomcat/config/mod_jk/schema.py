@@ -12,6 +12,7 @@ import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
+from .....parsing.text import encode_text
 from .....pipeline.errors import ValidationError, suggest
 
 #: The role gives mod_jk this property. The status worker shows it, so the role sees which files Apache has loaded.
@@ -69,7 +70,7 @@ def parse_text(value: str) -> str:
 
 def _parse_short_text(value: str) -> str:
     """Return a text of at most 60 bytes. Raises ValueError for a longer one, with which mod_jk would end Apache."""
-    if len(parse_text(value).encode()) > 60:
+    if len(encode_text(parse_text(value))) > 60:
         raise ValueError("the value must have at most 60 characters")
     return value
 

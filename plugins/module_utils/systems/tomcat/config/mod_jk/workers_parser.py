@@ -13,16 +13,19 @@ No message shows a line or the value of a secret.
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from .....parsing.budget import Budget, describe_depth
+from .....parsing.limits import MAX_DEPTH, MAX_INVALID_LINES
+from .....parsing.text import BYTE_ORDER_MARK, HAS_BYTE_ORDER_MARK, TextError, check_line_length
 from .....pipeline.errors import ValidationError, suggest
 from ..ajp_settings import DEFAULT_PACKET_SIZE, round_packet_size
-from ..lines import Line, Remarks
+from ..lines import Line, Remarks, check_lines
 from . import schema
 from .types import Directives
 
-_VARIABLE = re.compile(r"\$\(([^)]*)\)")
+_VARIABLE = re.compile(r"\$\(([^()]*)\)")
 _GLOBAL_KEYS = ("worker.list", "worker.maintain")
 #: Without the values of these directives, the role cannot tell whether a worker fits its Tomcat.
 _NEEDED_FOR_CHECKS = ("host", "port", "route", "secret", "max_packet_size", "activation", "balance_workers", "mount")
@@ -140,17 +143,25 @@ def get_endpoint(directives: Directives) -> tuple[str, int]:
     return (name, int(own_port)) if own_port.isdigit() else (host, int(port))
 
 
-def read_properties(lines: Iterable[Line]) -> Properties:
+def read_properties(lines: Sequence[Line]) -> Properties:
     """Return the names and values of these lines, with variables replaced and duplicates handled."""
-    properties = Properties()
+    properties = Properties(errors=check_lines(lines))
+    if properties.errors:
+        return properties
+    budget = Budget()
 
     def expand_variable(match: re.Match[str]) -> str:
         properties.used.add(match[1])
-        return properties.values[match[1]].value if match[1] in properties.values else match[0]
+        return budget.add_expansion(properties.values[match[1]].value) if match[1] in properties.values else match[0]
 
     for where, text in lines:
+        if len(properties.errors) > MAX_INVALID_LINES:
+            break
         key, equals, value = (part.strip() for part in text.partition("#")[0].partition("="))
-        if not key and not equals:
+        if key.startswith(BYTE_ORDER_MARK) and value:
+            properties.errors.append(f"{where}: {HAS_BYTE_ORDER_MARK}")
+            continue
+        if not key.removeprefix(BYTE_ORDER_MARK) and not equals:
             continue
         if not key or not value:
             properties.remarks.ignored.append(Line(where, "this line has no effect. Write NAME=VALUE, or remove it"))
@@ -158,17 +169,26 @@ def read_properties(lines: Iterable[Line]) -> Properties:
         if key.startswith("worker.") and (error := _check_property_name(key)):
             properties.errors.append(f"{where}: {error}")
             continue
-        value = _VARIABLE.sub(expand_variable, value)
-        if earlier := properties.values.get(key):
-            separator = schema.get_separator(key)
-            if separator:
-                value = f"{earlier.value}{separator}{value}"
-            elif earlier.value != value:
-                properties.remarks.ignored.append(
-                    Line(earlier.where, f"this line has no effect, because {where} sets it again")
-                )
-        properties.values[key] = Property(key, value, where)
+        try:
+            _set_property(properties, Property(key, _VARIABLE.sub(expand_variable, value), where))
+        except TextError as error:
+            properties.errors.append(f"{where}: {error}")
+            break
     return properties
+
+
+def _set_property(properties: Properties, entry: Property) -> None:
+    """Raises TextError for a list that has become too long."""
+    if earlier := properties.values.get(entry.key):
+        separator = schema.get_separator(entry.key)
+        if separator:
+            entry = replace(entry, value=f"{earlier.value}{separator}{entry.value}")
+        elif earlier.value != entry.value:
+            properties.remarks.ignored.append(
+                Line(earlier.where, f"this line has no effect, because {entry.where} sets it again")
+            )
+    check_line_length(len(entry.value))
+    properties.values[entry.key] = entry
 
 
 def _check_property_name(key: str) -> str:
@@ -194,6 +214,8 @@ def resolve_references(section: Section, sections: Mapping[str, Section]) -> Sec
         if reference.value in visited:
             raise ValidationError(f"{reference.where}: the references form a circle. Remove one")
         visited.add(reference.value)
+        if len(visited) > MAX_DEPTH:
+            raise ValidationError(f"{reference.where}: {describe_depth('references')}")
         section = sections[reference.value]
         merged = {**section, **merged}
     merged.pop("reference", None)
@@ -248,6 +270,8 @@ def build_workers(properties: Properties, sections: Mapping[str, Section], used_
             used_names.update(schema.split_list(section[key].value))
     workers = {}
     for prefix, section in sections.items():
+        if len(errors) > MAX_INVALID_LINES:
+            break
         name = prefix.removeprefix("worker.")
         if name != prefix and "." not in name and section and (name in used_names or prefix not in referenced):
             try:
@@ -265,7 +289,7 @@ def build_workers(properties: Properties, sections: Mapping[str, Section], used_
     return WorkersFile(workers, properties.get_worker_list(), list(dict.fromkeys(errors)), remarks)
 
 
-def parse_workers(lines: Iterable[Line]) -> WorkersFile:
+def parse_workers(lines: Sequence[Line]) -> WorkersFile:
     """Parse a workers.properties. What is wrong is in ``errors`` and ``remarks`` of the result."""
     properties = read_properties(lines)
     parsed = build_workers(properties, properties.group_sections(), ())

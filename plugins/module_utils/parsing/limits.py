@@ -1,0 +1,22 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The limits of all parsers. docs/file-limits.md lists them, and a test compares."""
+
+#: of any file that is read into memory, and of one that is only read through
+MAX_TEXT_BYTES = 32 << 20
+MAX_ARCHIVE_BYTES = 4 << 30
+#: of a configuration, with all that it includes
+MAX_CHARACTERS = 8_000_000
+MAX_LINES = 200_000
+MAX_LINE_LENGTH = 100_000
+MAX_INCLUDES = 20_000
+#: of blocks, elements, includes, and names that stand for other names
+MAX_DEPTH = 64
+#: of the names of nested blocks, which are a part of each key in them
+MAX_KEY_LENGTH = 1000
+#: what variables, sequences and entities add to a configuration
+MAX_EXPANDED_CHARACTERS = 4_000_000
+MAX_EXPANSIONS = 100_000
+MAX_XML_ELEMENTS = 100_000
+#: A reader that skips invalid lines gives up after so many.
+MAX_INVALID_LINES = 20
