@@ -36,7 +36,7 @@ def _check_nodes(data: bytes) -> None:
     added_nodes = 0
     added_characters = 0
     for event in yaml.parse(data, Loader=getattr(yaml, "CSafeLoader", yaml.SafeLoader)):
-        line = event.start_mark.line + 1
+        line = event.start_mark.line + 1 if event.start_mark else 1
         if isinstance(event, yaml.AliasEvent):
             if event.anchor not in sizes:
                 raise TextError("this alias names no anchor that has ended above it. Correct its name", line)

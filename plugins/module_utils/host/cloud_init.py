@@ -29,5 +29,5 @@ def rewrites_hosts_file(root: str = "/") -> bool:
     paths = [path for pattern in _PATTERNS for path in sorted(glob.glob(f"{root}/{pattern}"))]
     text = "\n".join(read_text(path) for path in paths if os.access(path, os.R_OK))
     settings = re.findall(r"(?m)^manage_etc_hosts:\s*['\"]?(\w+)", text)
-    has_module = re.search(r"(?m)^\s*-\s*update[_-]etc[_-]hosts\b", text)
+    has_module = re.search(r"(?m)^[ \t]*-\s*update[_-]etc[_-]hosts\b", text)
     return bool(has_module and settings and settings[-1].lower() in ("true", "yes", "on", "template"))

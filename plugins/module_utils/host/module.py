@@ -43,9 +43,9 @@ class NodeModule(AnsibleModule):  # type: ignore[misc, unused-ignore]  # ansible
         """End with a result. Ansible would reject all of it for one byte that is not UTF-8."""
         super().exit_json(**_show_all_undecoded(result))
 
-    def fail_json(self, msg: str, **result: object) -> None:
-        """Fail with a message. See ``exit_json``."""
-        super().fail_json(msg=show_undecoded(msg), **_show_all_undecoded(result))
+    def fail_json(self, **result: object) -> None:
+        """Fail with the message ``msg``. See ``exit_json``."""
+        super().fail_json(**_show_all_undecoded(result))
 
     def run_in_english(self, command: Sequence[str]) -> tuple[int, str, str]:
         """See ``ENV``."""

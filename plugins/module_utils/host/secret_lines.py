@@ -8,6 +8,7 @@ nothing of the secret itself. So it still fits after an operator has moved the l
 
 from __future__ import annotations
 
+import functools
 import hashlib
 import re
 from collections.abc import Collection
@@ -76,12 +77,18 @@ def remove_secret_mark(text: str) -> str:
 
 def mask_marked_line(line: str, file_text: str) -> str:
     """Return a line of a file, with *** from where the mark of that file says that a secret begins."""
-    entries = " ".join(_MARK_LINE.findall(file_text)).split()
+    entries = _list_mark_entries(file_text)
     body = line.strip()
     for length in sorted(int(entry.partition(":")[0]) for entry in entries):
         if len(body) > length and _hash_line_start(body, length) in entries:
             return line.replace(body, f"{body[:length]}***")
     return line
+
+
+@functools.lru_cache(maxsize=1)
+def _list_mark_entries(file_text: str) -> list[str]:
+    """Callers ask for each line of one file."""
+    return " ".join(_MARK_LINE.findall(file_text)).split()
 
 
 def _hash_line_start(line: str, length: int) -> str:

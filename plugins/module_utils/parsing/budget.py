@@ -8,7 +8,7 @@ import contextlib
 import posixpath
 from collections.abc import Iterator
 
-from .limits import MAX_DEPTH, MAX_EXPANDED_CHARACTERS, MAX_EXPANSIONS, MAX_INCLUDES, MAX_KEY_LENGTH
+from .limits import MAX_DEPTH, MAX_EXPANDED_CHARACTERS, MAX_EXPANSIONS, MAX_INCLUDES, MAX_KEY_LENGTH, MAX_PATTERN_LENGTH
 from .text import TextError, check_size, check_text
 
 
@@ -27,6 +27,13 @@ def check_key_length(length: int, line: int) -> None:
     """Raise TextError if the name of a block is too long, with those of the blocks around it."""
     if length > MAX_KEY_LENGTH:
         raise TextError(f"the full name of this block has more than {MAX_KEY_LENGTH} characters. Shorten it", line)
+
+
+def check_pattern(pattern: str) -> str:
+    """Return the path or pattern of an include. Raises TextError if it is too long."""
+    if len(pattern) > MAX_PATTERN_LENGTH:
+        raise TextError(f"the path of this include has more than {MAX_PATTERN_LENGTH} characters. Shorten it")
+    return pattern
 
 
 class Budget:

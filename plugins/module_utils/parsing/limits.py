@@ -10,6 +10,8 @@ MAX_CHARACTERS = 8_000_000
 MAX_LINES = 200_000
 MAX_LINE_LENGTH = 100_000
 MAX_INCLUDES = 20_000
+#: PATH_MAX of Linux
+MAX_PATTERN_LENGTH = 4096
 #: of blocks, elements, includes, and names that stand for other names
 MAX_DEPTH = 64
 #: of the names of nested blocks, which are a part of each key in them
@@ -18,5 +20,7 @@ MAX_KEY_LENGTH = 1000
 MAX_EXPANDED_CHARACTERS = 4_000_000
 MAX_EXPANSIONS = 100_000
 MAX_XML_ELEMENTS = 100_000
+#: that adopt moves from the files of one cluster into the vault
+MAX_SECRETS = 1000
 #: A reader that skips invalid lines gives up after so many.
 MAX_INVALID_LINES = 20

@@ -72,7 +72,7 @@ class _Parser:
         self.keys: list[Key] = []
         self.key_words: dict[int, Word] = {}
         #: ids that an auth line had named before their key line
-        self.announced: list[int] = []
+        self.announced: set[int] = set()
         self.usable: list[int] = []
 
     def parse_auth_line(self, line: str, words: list[Word]) -> None:
@@ -100,7 +100,7 @@ class _Parser:
             findings.warning(first, f"a second auth line; this one counts, not line {self.auth_word.line}", quote=False)
         self.auth_word = number_word
         self.active = key_id
-        self.announced.append(key_id)
+        self.announced.add(key_id)
 
     def parse_key_line(self, words: list[Word]) -> None:
         """Parse ``NUMBER METHOD [KEY]``."""

@@ -60,7 +60,7 @@ class StaticAddress:
 def find_static_addresses(path: str, text: str) -> tuple[StaticAddress, ...]:
     """Return the addresses that a file makes the operating system configure."""
     if (
-        re.search(r"(?im)^\s*(ONBOOT\s*=\s*[\"']?no|autoconnect\s*=\s*false)", text)
+        re.search(r"(?im)^[ \t]*(ONBOOT\s*=\s*[\"']?no|autoconnect\s*=\s*false)", text)
         and "/network/interfaces" not in path
     ):
         return ()

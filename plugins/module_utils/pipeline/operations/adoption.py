@@ -9,6 +9,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ...host.secret_lines import SECRET_AFTER_KEYWORD, is_plain_value
+from ...parsing.limits import MAX_SECRETS
+from ..errors import ValidationError
 from ..types import Value
 
 _JINJA_START = re.compile(r"\{(?=[{%#])|\{\Z|#(?=jinja2:)")
@@ -55,6 +57,8 @@ class Adoption:
         number = 1
         while self.secrets.setdefault(name, secret) != secret:
             number += 1
+            if number > MAX_SECRETS:
+                raise ValidationError(f"its files have more than {MAX_SECRETS} secrets. Move them into included files")
             name = f"vault_{self.system}_{noun}_{number}"
         return Expression(f"{{{{ {name} }}}}")
 

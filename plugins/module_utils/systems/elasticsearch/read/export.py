@@ -94,7 +94,7 @@ def _read_export(host: Host, server: Server, member: ElasticsearchMember) -> Exp
         "UnitFileState": "enabled" if not server.unit or systemd.starts_at_boot(host.run, server.unit) else "disabled",
     }
     for path in unit["DropInPaths"].split():
-        if re.search(r"(?m)^\s*(ExecStart|Type)\s*=", read_text(path)):
+        if re.search(r"(?m)^[ \t]*(ExecStart|Type)\s*=", read_text(path)):
             raise HostError(f"{path} would override how the role's unit starts it. Move that into the unit itself")
     text = export_text(node.config_file, normalize_text(node.read_file(node.config_file)), COMMENT_ON_OWN_LINE)
     java_home = _read_java_home(server)

@@ -17,7 +17,7 @@ from ....pipeline.types import Value
 from ..types import MARK, HeartbeatFacts
 
 #: Plugins of cluster-glue take their password by its position. Also in comments.
-_FENCE_PARAMETERS = r"(?im)^[#\s]*stonith_host[ \t]+\S+[ \t]+\S+[ \t]+(.+)$"
+_FENCE_PARAMETERS = r"(?im)^[# \t]*stonith_host[ \t]+\S+[ \t]+\S+[ \t]+(.+)$"
 
 
 def list_variables(facts: HeartbeatFacts) -> dict[str, str]:

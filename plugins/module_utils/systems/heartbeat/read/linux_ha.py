@@ -25,7 +25,7 @@ OUR_STATE = ("/var/lib/heartbeat/memory.json", "/var/lib/heartbeat/services.json
 OUR_BYTECODE = "/var/lib/heartbeat/bytecode"
 _UNITS = ("/usr/lib/systemd/system/heartbeat.service", "/lib/systemd/system/heartbeat.service")
 #: lines of a unit that are right for one of the two daemons only
-_DAEMON_SPECIFIC_SETTING = re.compile(r"(?m)^\s*(ExecStart|ExecStop|ExecReload|Type|PIDFile)\s*=")
+_DAEMON_SPECIFIC_SETTING = re.compile(r"(?m)^[ \t]*(ExecStart|ExecStop|ExecReload|Type|PIDFile)\s*=")
 
 
 def is_installed() -> bool:

@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from ....host.files import read_text
-from ....parsing.budget import Budget, check_depth
+from ....parsing.budget import Budget, check_depth, check_pattern
 from ....parsing.text import BYTE_ORDER_MARK, HAS_BYTE_ORDER_MARK, TextError, check_line_length, check_size
 
 #: Returns path and text of each file that matches an absolute pattern, in the order of their names.
@@ -144,7 +144,7 @@ class Preprocessor:
         for alternative in self._expand_braces(pattern.strip('"'), 0):
             absolute = os.path.join(os.path.dirname(line.path), alternative)
             if absolute not in self._files_by_pattern:
-                self._files_by_pattern[absolute] = self.read_files(absolute)
+                self._files_by_pattern[absolute] = self.read_files(check_pattern(absolute))
             self._budget.add_includes(len(self._files_by_pattern[absolute]))
             for path, text in self._files_by_pattern[absolute]:
                 with self._budget.opening(path):

@@ -185,7 +185,7 @@ def _list_restart_reasons(pid: int, old_block: str, new_block: str) -> list[str]
     """Return why the running pacemakerd has to restart: its environment or its program has changed."""
     if not os.path.exists(f"/proc/{pid}/exe"):
         return []
-    managed = re.findall(r"(?m)^\s*(\w+)\s*=", old_block)
+    managed = re.findall(r"(?m)^[ \t]*(\w+)\s*=", old_block)
     desired = daemons.parse_environment(new_block)
     return daemons.list_restart_reasons(read_environment(pid), os.readlink(f"/proc/{pid}/exe"), desired, managed)
 

@@ -174,7 +174,7 @@ def must_disable_package_unit(config: NodeConfig, is_new: bool) -> bool:
     """
     package = config["server"]["package_unit"].removesuffix(".service")
     flavour = package.removesuffix("-server")
-    ports = re.findall(r"(?mi)^\s*port\s+(\d+)", read_text(f"/etc/{flavour}/{flavour}.conf")) or ["6379"]
+    ports = re.findall(r"(?mi)^[ \t]*port\s+(\d+)", read_text(f"/etc/{flavour}/{flavour}.conf")) or ["6379"]
     if any(instance["port"] == int(ports[-1]) for instance in config["instances"]):
         return True
     record = read_record()

@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from functools import cache, cached_property
 from typing import Optional
 
-from ....parsing.budget import Budget
+from ....parsing.budget import Budget, check_pattern
 from ....parsing.text import BYTE_ORDER_MARK, HAS_BYTE_ORDER_MARK, TextError, decode_text, encode_text
 
 #: Returns (path, text) of each file that an ``include`` names. Raises OSError.
@@ -264,7 +264,7 @@ class _Parser:
             self.errors.append(include.make_error("include needs one absolute path. A relative one depends on dir"))
             return
         try:
-            files = read_include(include.value)
+            files = read_include(check_pattern(include.value))
             self._budget.add_includes(len(files))
             for path, text in files:
                 if not self.errors:

@@ -45,7 +45,7 @@ _HIDDEN_ATTRIBUTE = (
 )
 #: No name tells whether an application takes the value of an <Environment> or a <Parameter> for a secret.
 _APPLICATION_VALUE = r"""\b(?:value|connectionProperties)\s*=\s*(["'])(?!(?:.{0,3}|true|false)\1)((?:(?!\1)[\s\S])+)"""
-_HIDDEN_DIRECTIVE = r"(?im)^[\s#]*(?:SetEnv|JkEnvVar|RequestHeader[ \t]+\w+)[ \t]+\S*(?:auth|key|token)\S*[ \t]+(.+)"
+_HIDDEN_DIRECTIVE = r"(?im)^[# \t]*(?:SetEnv|JkEnvVar|RequestHeader[ \t]+\w+)[ \t]+\S*(?:auth|key|token)\S*[ \t]+(.+)"
 #: as ``Adoption.add_template`` names them
 _NUMBERED_VARIABLE = r"vault_tomcat_secret(?:_\d+)?"
 _PUBLIC_ENVIRONMENT = re.compile(r"JAVA_HOME|JRE_HOME|HOSTNAME|LANG|LC_\w+|TZ|LD_LIBRARY_PATH")

@@ -18,12 +18,12 @@ from ....host.files import FileEntry, diff_texts, hash_file, is_left_alone, read
 from ....host.inspection import Node
 from ....host.paths import expand_pattern
 from ....host.process import Run
+from ....parsing.xml_text import remove_comments
 from ....pipeline.types import Unmet
 from ....trust.commands import describe_unsafe_command
 from ....trust.files import describe_unsafe_files, format_refusal
 from ..config import ports
 from ..config.catalina import encryption, parser, war
-from ..config.catalina.edit import remove_comments
 from ..config.catalina.names import format_unit
 from ..config.catalina.types import ARCHIVES, InstanceConfig, TomcatConfig
 from ..config.file_set import read_path

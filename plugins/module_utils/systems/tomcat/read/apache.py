@@ -19,7 +19,7 @@ from ....host.inspection import Node
 from ....host.network import resolve_name
 from ....host.process import HostError, read_environment
 from ....host.process_table import Process, read_program
-from ....parsing.budget import Budget
+from ....parsing.budget import Budget, check_pattern
 from ....parsing.text import TextError
 from ....trust.commands import describe_unsafe_command
 from ..config.lines import Line, read_lines, split_text
@@ -204,7 +204,7 @@ class _IncludeReader:
         elif name.lower() == "define":
             self._defines[argument] = "".join(others[:1])
         else:
-            self._add_paths(self._find_paths(os.path.join(self._defines["ServerRoot"], argument)))
+            self._add_paths(self._find_paths(os.path.join(self._defines["ServerRoot"], check_pattern(argument))))
 
 
 def list_host_addresses(node: Node) -> list[str]:

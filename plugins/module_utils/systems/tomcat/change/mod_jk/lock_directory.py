@@ -14,6 +14,6 @@ from .....pipeline.rendered_files import add_header, format_mark
 
 def format_tmpfiles(directory: str, envvars: str) -> str:
     """Return the file for tmpfiles.d(5). ``envvars`` is the text of Apache's file that names its user."""
-    users = re.findall(r"""(?m)^\s*(?:export\s+)?APACHE_RUN_USER=["']?([\w.-]+)["']?\s*$""", envvars)
+    users = re.findall(r"""(?m)^[ \t]*(?:export\s+)?APACHE_RUN_USER=["']?([\w.-]+)["']?\s*$""", envvars)
     user = users[-1] if users else "www-data"
     return add_header(f"d {directory} 0755 {user} root\n", [format_mark("mod_jk")])

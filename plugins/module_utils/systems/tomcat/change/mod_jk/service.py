@@ -31,7 +31,7 @@ from ...types import ApacheAction
 from ..sockets import check_listeners
 from .sandbox import Sandbox, find_log_errors, open_sandbox
 
-_SERVER_LIMIT = re.compile(r"(?im)^\s*ServerLimit\s+(\d+)")
+_SERVER_LIMIT = re.compile(r"(?im)^[ \t]*ServerLimit\s+(\d+)")
 
 
 class Apache:
