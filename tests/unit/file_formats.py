@@ -18,7 +18,7 @@ from module_utils.host import includes, unit_commands
 from module_utils.host.accounts import ROOT
 from module_utils.host.files import read_optional_bytes, read_text
 from module_utils.host.process import HostError
-from module_utils.parsing.text import TextError, check_text, check_utf8
+from module_utils.parsing.text import TextError, check_utf8
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.rendered_files import RenderedFile
 from module_utils.systems.elasticsearch.config import parser as elasticsearch
@@ -109,7 +109,6 @@ def _list_elements(root: Any) -> object:
 
 def _read_unit(path: str) -> object:
     text = read_text(path)
-    check_text(text)
     return unit_commands.parse_unit(text), [(entry.name, entry.value) for entry in parse_service(text, 7000).settings]
 
 

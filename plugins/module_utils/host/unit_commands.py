@@ -9,7 +9,7 @@ import itertools
 import re
 from collections.abc import Iterator, Mapping
 
-from ..parsing.text import BYTE_ORDER_MARK
+from ..parsing.text import BYTE_ORDER_MARK, unify_line_ends
 from ..trust.commands import PATH, describe_unsafe_command, is_root
 from ..trust.files import describe_unsafe_files
 from ..trust.shell_text import split_words
@@ -63,7 +63,7 @@ def describe_unsafe_commands(text: str) -> list[str]:
 
 def parse_unit(text: str) -> _Settings:
     """Return the settings of all sections. systemd skips comments, also within a line that is continued."""
-    text = re.sub(r"(?m)^[ \t]*[#;].*\n?", "", text.removeprefix(BYTE_ORDER_MARK))
+    text = re.sub(r"(?m)^[ \t]*[#;].*\n?", "", unify_line_ends(text.removeprefix(BYTE_ORDER_MARK)))
     text = re.sub(r"%.", lambda match: _SPECIFIERS.get(match[0], match[0]), text.replace("\\\n", " "))
     settings: _Settings = {}
     for name, value in _SETTING.findall(text):
@@ -96,7 +96,8 @@ def _read_variables(settings: _Settings, files: list[str]) -> dict[str, str]:
     variables = dict(word.partition("=")[::2] for line in settings.get("Environment", ()) for word in split_words(line))
     for path in files:
         with contextlib.suppress(PermissionError):  # without root
-            variables.update({name: value.strip("\"'") for name, value in _SETTING.findall(read_text(path))})
+            text = unify_line_ends(read_text(path))
+            variables.update({name: value.strip("\"'") for name, value in _SETTING.findall(text)})
     return variables
 
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The limits of all parsers. docs/file-limits.md lists them, and a test compares."""
+"""The limits of all parsers. docs/your-files.md lists them, and a test compares."""
 
 #: of any file that is read into memory, and of one that is only read through
 MAX_TEXT_BYTES = 32 << 20

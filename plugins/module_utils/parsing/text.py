@@ -54,6 +54,11 @@ def split_at_lf(text: str) -> list[str]:
     return text.removesuffix("\n").split("\n") if text else []
 
 
+def unify_line_ends(text: str) -> str:
+    """Return the text with LF for each CRLF and each CR. That is for systemd, Java, YAML and XML, and for no other."""
+    return text.replace("\r\n", "\n").replace("\r", "\n")
+
+
 def find_line(text: str, position: int) -> int:
     """Return the number of the line with this character."""
     return text.count("\n", 0, position) + 1

@@ -158,7 +158,7 @@ def _check_source(name: str, path: str) -> None:
 
 def _normalize_output(text: str, style: CommentStyle) -> str:
     """Return the text without what editors add. Jinja does not see a file without markup, and keeps each BOM."""
-    text = re.sub(f"(?m)^{BYTE_ORDER_MARK}", "", text).replace("\r\n", "\n")
+    text = re.sub(f"(?m)^{BYTE_ORDER_MARK}+", "", text).replace("\r\n", "\n")
     if text and not text.endswith("\n"):
         text += "\n"
     # The file is written in UTF-8, whatever its template says.

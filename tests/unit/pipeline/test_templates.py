@@ -7,6 +7,7 @@ from __future__ import annotations
 import dataclasses
 from pathlib import Path
 from typing import Any
+from xml.etree import ElementTree
 
 import pytest
 from module_utils.pipeline.render.templates import NoValues, Template, mask_diff
@@ -126,3 +127,40 @@ def test_a_users_template_that_is_not_parsed_is_reported_as_not_checked(tmp_path
 def test_the_error_of_a_program_gets_the_line_of_the_template(tmp_path: Path, error: str, line: int) -> None:
     file = render(tmp_path, '<Valve className="org.Valv"/>\n<Valve patern="a"/>\nOPTS="-XX:+nonsense"\n')
     assert locate_error([file], error) == (f"x.conf:{line} (rendered from mine.j2)" if line else "")
+
+
+def render_bytes(directory: Path, content: bytes, template: Any = UNIT) -> Any:
+    (directory / "mine.j2").write_bytes(content)
+    return make_renderer(directory, "mine.j2")(template, {}, "/etc/x.conf")
+
+
+@pytest.mark.parametrize(
+    "text", ["a\nb\n", "{{ 'a' }}\nb", "{% include 'part.j2' %}\nb\n", "#jinja2: trim_blocks: True\n{{ 'a' }}\nb\n"]
+)
+def test_a_template_from_windows_gives_the_same_file(tmp_path: Path, text: str) -> None:
+    (tmp_path / "part.j2").write_bytes("a\r\n\r\n".encode("utf-8-sig"))
+    content = text.replace("\n", "\r\n").encode("utf-8" if text.startswith("#") else "utf-8-sig")
+    assert render_bytes(tmp_path, content)["text"].replace("\n\n", "\n") == "a\nb\n"
+
+
+@pytest.mark.parametrize(
+    ("content", "message"),
+    [
+        (b"a\n# M\xfcller\n", "template mine.j2, line 2: .*iconv -f ISO-8859-1"),
+        ("{{ 1 }}\n".encode("utf-16"), "template mine.j2, line 1: .*iconv -f UTF-16"),
+        ("#jinja2: trim_blocks: False\n".encode("utf-8-sig"), "template mine.j2, line 1: .*byte order mark"),
+        (b"a\n{% include 'part.j2' %}\n", "template mine.j2.*a file that it includes is not in UTF-8"),
+        (b"{% include 'mine.j2' %}\n", "template mine.j2.*repeat without end"),
+        (b"a\n{{ 'b' * 200000 }}\n", r"x.conf:2 \(rendered from mine.j2\): this line has more than"),
+    ],
+)
+def test_a_template_that_cannot_be_read_is_refused_with_the_cause(tmp_path: Path, content: bytes, message: str) -> None:
+    (tmp_path / "part.j2").write_bytes(b"M\xfcller\n")
+    with pytest.raises(collection_errors.ValidationError, match=message):
+        render_bytes(tmp_path, content)
+
+
+def test_xml_declares_the_encoding_in_which_it_is_written(tmp_path: Path) -> None:
+    content = '<?xml version="1.0" encoding="ISO-8859-1"?>\n<a b="gr\xfcn"/>\n'.encode("utf-8-sig")
+    file = render_bytes(tmp_path, content, dataclasses.replace(UNIT, comment_style="xml"))
+    assert ElementTree.fromstring(file["content"].encode()).get("b") == "gr\xfcn"

@@ -15,7 +15,7 @@ from collections.abc import Callable
 from typing import NamedTuple, Optional, Union
 
 from ....parsing.budget import check_depth, check_key_length
-from ....parsing.text import BYTE_ORDER_MARK, TextError, check_text
+from ....parsing.text import BYTE_ORDER_MARK, TextError, check_text, unify_line_ends
 
 _INVALID = "this is not valid YAML. Check indentation, quotes and brackets"
 _END = r"(?=\s|\Z)"
@@ -56,7 +56,7 @@ class YamlError(TextError):
 
 def normalize_text(text: str) -> str:
     """Return the same YAML without a byte order mark, and with LF for each line break."""
-    return re.sub(r"\r\n?", "\n", text.removeprefix(BYTE_ORDER_MARK))
+    return unify_line_ends(text.removeprefix(BYTE_ORDER_MARK))
 
 
 def read_entries(text: str) -> list[Entry]:

@@ -13,6 +13,7 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from ....host.process_table import Process
+from ....parsing.text import unify_line_ends
 from .corosync.parser import ParseError
 
 #: what pacemakerd starts, see pacemakerd(8)
@@ -53,7 +54,7 @@ def extract_environment_block(file_text: str) -> str:
 def parse_environment(text: str) -> dict[str, str]:
     """Return the variables of an environment file as systemd reads them. Raises ParseError."""
     variables = {}
-    for number, line in enumerate(map(str.strip, text.split("\n")), start=1):
+    for number, line in enumerate(map(str.strip, unify_line_ends(text).split("\n")), start=1):
         if not line or line.startswith(("#", ";")):
             continue
         match = _ASSIGNMENT.fullmatch(line)

@@ -9,7 +9,7 @@ import shlex
 from dataclasses import dataclass
 from typing import Optional
 
-from ....parsing.text import BYTE_ORDER_MARK
+from ....parsing.text import BYTE_ORDER_MARK, unify_line_ends
 
 #: redis_cluster_enabled -> the last line of the unit. If systemd differs from it, an operator has switched that.
 BOOT_MARKS = {True: "# The role has enabled this unit.\n", False: "# The role has disabled this unit.\n"}
@@ -69,7 +69,7 @@ def parse_service(text: str, port: int, path: str = "") -> Service:
     section = ""
     parts: list[str] = []
     first_line = 0
-    for number, raw_line in enumerate(text.removeprefix(BYTE_ORDER_MARK).split("\n"), 1):
+    for number, raw_line in enumerate(unify_line_ends(text.removeprefix(BYTE_ORDER_MARK)).split("\n"), 1):
         if raw_line.lstrip().startswith(("#", ";")):
             continue
         first_line = first_line if parts else number

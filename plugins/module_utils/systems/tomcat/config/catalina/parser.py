@@ -14,7 +14,7 @@ from xml.etree.ElementTree import Element
 from xml.parsers import expat
 
 from .....host.files import read_optional_bytes
-from .....parsing.text import TextError
+from .....parsing.text import TextError, unify_line_ends
 from .....parsing.xml_text import MalformedError, check_xml, decode_xml
 from ..ajp_settings import DEFAULT_PACKET_SIZE, hash_secret
 from ..ports import Listener
@@ -124,7 +124,7 @@ def read_xml(path: str) -> str:
     """Return the text of an XML file in any encoding, or '' if it does not exist. Raises ParseError and OSError."""
     data = read_optional_bytes(path)
     with _raising_parse_error():
-        return decode_xml(data).replace("\r\n", "\n").replace("\r", "\n") if data else ""
+        return unify_line_ends(decode_xml(data)) if data else ""
 
 
 @contextlib.contextmanager
@@ -148,7 +148,7 @@ def parse_properties(data: bytes) -> dict[str, str]:
         )
 
     properties = {}
-    for line in _JAVA_LINE.findall(re.sub(r"\r\n?", "\n", data.decode("iso-8859-1"))):
+    for line in _JAVA_LINE.findall(unify_line_ends(data.decode("iso-8859-1"))):
         joined = re.sub(r"\\\n[ \t\f]*|(\\.)", r"\1", line)
         if match := _JAVA_PROPERTY.match(joined):
             properties[resolve_escapes(match[1])] = resolve_escapes(match[2])
@@ -157,6 +157,7 @@ def parse_properties(data: bytes) -> dict[str, str]:
 
 def parse_environment(text: str) -> dict[str, Assignment]:
     """Return the variables of an environment file, as systemd reads them. The last assignment wins."""
+    text = unify_line_ends(text)
     variables = {}
     line = 1
     position = 0
