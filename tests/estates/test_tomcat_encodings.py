@@ -12,7 +12,8 @@ from steadfast_verbs import open_example, run_verb
 
 SITE = "/etc/apache2/sites-available/shop.conf"
 EDIT_SERVER = r"""sed -i 's/encoding="UTF-8"/encoding="ISO-8859-1"/
-s/<Host /<Realm className="org.apache.catalina.realm.NullRealm" connectionPassword="gr\xfcn-1234"\/>&/
+s|<Service |<GlobalNamingResources>\n@\n</GlobalNamingResources>&|
+s|@|<Resource name="ldap" type="java.lang.Object" connectionPassword="gr\xfcn-1234"/>|
 s/$/\r/' /etc/tomcat10/server.xml"""
 EDIT_SITE = rf"sed -i 's/# lb1 and/# M\xfcller: lb1 and/; s|    JkMountCopy|    Alias /b /srv/b\xfccher\n&|' {SITE}"
 
