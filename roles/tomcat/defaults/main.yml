@@ -64,6 +64,6 @@ tomcat_status_url: ""
 tomcat_drain_seconds: 30
 tomcat_quiet_seconds: 0
 tomcat_settle_timeout: 120
-tomcat_firewall_check_enabled: "{{ node_manage_firewall | default(false) }}"
+tomcat_firewall_check_enabled: "{{ node_manage_firewall | default(false, true) }}"
 tomcat_firewall_openings: >-
   {{ __tomcat_openings + (__tomcat_multicast_openings if tomcat_membership == 'multicast' and tomcat_cluster_enabled | bool else []) }}

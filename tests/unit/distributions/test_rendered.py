@@ -195,3 +195,9 @@ def test_every_system_is_rendered_for_every_release() -> None:
 @pytest.mark.parametrize(("platform", "os_family"), [("Ubuntu 24.04", "Debian"), ("EL 9", "RedHat")])
 def test_the_role_node_names_nothing_of_the_other_family(platform: str, os_family: str) -> None:
     assert find_foreign_words(render_plan(platform), os_family) == []
+
+
+def test_the_firewall_check_of_tomcat_is_off_if_the_firewall_is_not_declared() -> None:
+    """Before ansible-core 2.19, a template makes an empty text of null."""
+    run = make_run("tomcat", make_facts("Debian 12"), node_manage_firewall=None)
+    assert run.resolve_variable("app1", "tomcat_firewall_check_enabled") is False
