@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The limits of all parsers. docs/your-files.md lists them, and a test compares."""
 
+from __future__ import annotations
+
 #: of any file that is read into memory, and of one that is only read through
 MAX_TEXT_BYTES = 32 << 20
 MAX_ARCHIVE_BYTES = 4 << 30
