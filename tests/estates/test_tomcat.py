@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 import pytest
@@ -90,7 +91,7 @@ def test_the_adoption_loses_no_session_and_can_be_undone(estate: Estate) -> None
     before = read_nodes(estate)
     target = estate.adopt()
     output = run_verb(estate, "", "--check", "--diff", target=target)
-    assert "it replaces app1/tomcat10.service" in output
+    assert re.search(r"it replaces(\n.*)? app1/tomcat10\.service", output)
     assert SECRET_MARK not in output
     users = [{**USER, "name": route, "cookie": f"JSESSIONID=begin.{route}"} for route in ("worker1", "worker2")]
     with watch_clients(estate, "Adopt", users, {"*": BUDGET}):

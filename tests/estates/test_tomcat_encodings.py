@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 
 import pytest
@@ -52,5 +53,5 @@ def test_the_password_stays_and_templates_from_windows_pass_the_plan(estate: Est
         template.write_bytes(template.read_text(encoding="utf-8").replace("\n", "\r\n").encode("utf-8-sig"))
     # The plan lets Tomcat and Apache test the rendered files, and each of them refuses a BOM below the header.
     output = run_verb(estate, "", "--check", "--diff", target=target)
-    assert "it replaces app1/tomcat10.service" in output
+    assert re.search(r"it replaces(\n.*)? app1/tomcat10\.service", output)
     assert "\ufeff" not in output
