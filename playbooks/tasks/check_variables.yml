@@ -14,6 +14,6 @@
   steadfast.ha.cluster_stop:
     msg: "{{ playbook_errors | first }}"
   vars:
-    playbook_errors: "{{ ansible_play_batch | map('extract', hostvars, ['__playbook', 'error']) | select | list }}"
+    playbook_errors: "{{ ansible_play_hosts_all | map('extract', hostvars) | map(attribute='__playbook.error', default='') | select | list }}"
   when: playbook_errors | length > 0
   tags: [always]

@@ -23,7 +23,7 @@
 
     - name: Create the directories of Elasticsearch
       steadfast.ha.node_files:
-        files: "{{ __elasticsearch_own_directories + __elasticsearch_root_directories }}"
+        files: "{{ [__elasticsearch_own_directories, __elasticsearch_root_directories] | flatten(1) }}"
       vars:
         __elasticsearch_own_directories: >-
           {{ __elasticsearch_config.directory_files | rejectattr('path.0', 'in', __cluster_files.validation.kept_directories) | list }}

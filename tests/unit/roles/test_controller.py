@@ -37,6 +37,7 @@ def test_each_module_for_the_controller_ignores_the_variables_of_nodes(tmp_path:
     calls = {
         "ansible.builtin.file": {"path": f"{work}/new", "state": "directory"},
         "ansible.builtin.copy": {"content": "text", "dest": f"{work}/new/file"},
+        "ansible.builtin.stat": {"path": f"{work}/new/file"},
         "ansible.builtin.command": {"argv": ["mv", "file", ".."], "chdir": f"{work}/new"},
         "steadfast.ha.node_files": {"files": [{"path": [f"{work}/new"], "state": "absent", "is_recursive": True}]},
         "steadfast.ha.elasticsearch_certificate": {

@@ -249,9 +249,10 @@ def test_mod_jk_takes_every_directive_that_the_role_takes(local_apache: Any, val
             except ValidationError:
                 continue
             name = f"w{len(workers)}"
-            workers.append(
-                {"name": name, "type": kind, key: value, **({"balance_workers": "app1"} if kind == "lb" else {})}
-            )
+            worker = {"name": name, "type": kind, key: str(value) if key == "secret" else value}
+            if kind == "lb":
+                worker["balance_workers"] = "app1"
+            workers.append(worker)
             workers += [{"name": f"{name}b", "type": "lb", "balance_workers": name}] if kind == "ajp13" else []
     assert workers
     assert local_apache.balancer(mod_jk_workers=workers).validate(0) == ([], [])
