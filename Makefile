@@ -108,7 +108,7 @@ unit: venv ## Pure functions, recorded datagrams, the project's conventions
 programs: setup ## What we render or parse, tried with Pacemaker's tools, Apache and keepalived; our agents
 	@$(PYTEST) $(SPREAD) -m "programs and not slow" $(PLAYS:%=--ignore=%) tests/unit
 
-plays: setup ## Our roles, playbooks and modules, run by Ansible with stand-ins for what touches a machine: make plays [ANSIBLE=newest]
+plays: setup ## Our roles, playbooks and modules, run by Ansible with stand-ins for what touches a machine: make plays [ANSIBLE=oldest]
 	@venv=$$($(TOOLS)/other-ansible "$(STEADFAST_ANSIBLE)"); $$venv/bin/python -m pytest -q $(SPREAD) -m "not slow" $(PLAYS)
 
 rendered: setup ## Render each system for each distribution, on each version of ansible-core
@@ -156,7 +156,7 @@ site: $(BUILD) ## Check the artefact as Galaxy does, and build its documentation
 	@$(TOOLS)/site
 
 execution-environment: $(BUILD) ## Check the definition of the execution environment, and write its build context to build/context
-	@source $(TOOLS)/uv-settings.sh; $(BIN)/uv tool run --quiet --python $(PYTHON_ENV) ansible-builder==3.1.1 \
+	@source $(TOOLS)/uv-settings.sh; $(BIN)/uv tool run --quiet --python $(PYTHON_ENV) ansible-builder==3.2.0 \
 		create --file collection/execution-environment.yml --context build/context
 
 figures: prepare build ## Run the demo, and write the example report and the README's picture

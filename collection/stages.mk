@@ -67,7 +67,7 @@ integration-%: setup ## Real programs of one directory of tests/integration (roo
 short-integration-%: setup ## The same without the slow tests
 	@$(AS_ROOT) $(PYTEST) -p no:cacheprovider --durations=10 -m "not slow" tests/integration/$*
 
-core-%: lab ## The core of a Molecule scenario: make core-keepalived [RELEASE=trixie] [IMAGE=NAME] [ANSIBLE=newest]
+core-%: lab ## The core of a Molecule scenario: make core-keepalived [RELEASE=trixie] [IMAGE=NAME] [ANSIBLE=oldest]
 	@$(call in_lab,$*) $(TOOLS)/scenario $*
 
 oldest-%: ## The same with the oldest ansible-core, on Debian 12
@@ -149,8 +149,9 @@ plays-oldest plays-newest:
 	@$(MAKE) plays ANSIBLE=$(@:plays-%=%)
 
 # Without the two files that run whole roles again and again. They take more than half of the time.
+# With the oldest ansible-core, because all other stages of CI have the newest.
 short-plays:
-	@PYTEST_ADDOPTS="$(addprefix --ignore=tests/unit/roles/,test_any_play.py test_cluster.py)" $(MAKE) plays-newest
+	@PYTEST_ADDOPTS="$(addprefix --ignore=tests/unit/roles/,test_any_play.py test_cluster.py)" $(MAKE) plays-oldest
 
 elasticsearch-7 elasticsearch-8:
 	@STEADFAST_ELASTICSEARCH=$(@:elasticsearch-%=%) $(MAKE) core-elasticsearch

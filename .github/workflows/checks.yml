@@ -24,7 +24,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [lint, ansible-lint, unit, programs, simulation, plays, plays ANSIBLE=oldest, plays ANSIBLE=newest]
+        target: [lint, ansible-lint, unit, programs, simulation, plays, plays ANSIBLE=oldest]
     steps:
       - name: Install git, make and Python
         run: apt-get update && apt-get install --yes --no-install-recommends ca-certificates git make python3

@@ -50,7 +50,7 @@ jobs:
 
       - uses: actions/setup-python@v5
         with:
-          python-version: "3.14"
+          python-version-file: .python-version
 
       - name: Run the stage
         run: make stages STAGES="$STAGE" PACKAGES=--lab

@@ -50,14 +50,14 @@ jobs:
 
       - uses: actions/setup-python@v5
         with:
-          python-version: "3.14"
+          python-version-file: .python-version
 
       # Podman does not guess the registry of a short name.
       - name: Download the image
         run: docker pull "$IMAGE" && docker save "$IMAGE" | sudo podman load
 
       - name: Run the scenario
-        run: make stages STAGES="core-$SCENARIO" IMAGE="$IMAGE" ANSIBLE=newest PACKAGES=--lab
+        run: make stages STAGES="core-$SCENARIO" IMAGE="$IMAGE" PACKAGES=--lab
 
       - name: Show the result
         run: sed 's/^/    /' build/log/results.jsonl >> "$GITHUB_STEP_SUMMARY"

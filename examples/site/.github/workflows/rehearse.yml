@@ -29,6 +29,10 @@ jobs:
           path: steadfast.ha
           persist-credentials: false
 
+      - uses: actions/setup-python@v5
+        with:
+          python-version-file: steadfast.ha/.python-version
+
       # Podman does not guess the registry of a short name.
       - name: Download the image of the machines
         run: docker pull debian:12 && docker save debian:12 | sudo podman load
