@@ -12,6 +12,8 @@ exclude_paths:
   - build/
   - collection/ansible_collections/
   - changelogs/changelog.yaml
+  # It needs the collection awx.awx, which the package ansible does not have.
+  - examples/drill_schedule/awx/schedule.yml
   # No YAML in here, and to find that out for a thousand files takes long.
   - docs/
   - plugins/module_utils/

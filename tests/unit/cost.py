@@ -18,6 +18,8 @@ def count_instructions(call: Callable[[], Any]) -> int:
 
     def trace(frame: Any, event: str, _argument: Any) -> Any:
         nonlocal count
+        # Since Python 3.12, a frame without its trace function misses the instructions of its first call.
+        frame.f_trace = trace
         frame.f_trace_opcodes = True
         frame.f_trace_lines = False
         count += event == "opcode"

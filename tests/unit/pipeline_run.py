@@ -242,6 +242,8 @@ class PipelineRun:
                         self.groups,
                         renderer.secrets,
                         template,
+                        # keepalived's template has a function that depends on it.
+                        self.states[host].get("has_selinux"),
                         computed,
                         path,
                     )

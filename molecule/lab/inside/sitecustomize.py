@@ -21,8 +21,8 @@ _CACHE_DIRECTORY = os.environ.get("LAB_BYTECODE", "")
 _compile = getattr(zipimport, "_compile_source", None)  # private to Python; without it there is no cache
 
 
-def _compile_cached(pathname: str, source: bytes) -> CodeType:
-    """Return the compiled `source` of a file in a zip file, from the cache if possible."""
+def _compile_cached(pathname: str, source: bytes, *module: str) -> CodeType:
+    """Return the compiled `source` of a file in a zip file, from the cache if possible. Python 3.15 names the module."""
     name = pathname.rpartition(".zip" + os.sep)[2].rpartition(".pyz" + os.sep)[2].replace(os.sep, ".")
     digest = _imp.source_hash(0, source).hex()
     path = f"{_CACHE_DIRECTORY}/{name}-{sys.implementation.cache_tag}-{digest}"
@@ -30,7 +30,7 @@ def _compile_cached(pathname: str, source: bytes) -> CodeType:
         with open(path, "rb") as cache_file:
             return marshal.load(cache_file)
     except (OSError, EOFError, ValueError, TypeError):
-        code = _compile(pathname, source)
+        code = _compile(pathname, source, *module)
     try:
         with open(f"{path}-{os.urandom(8).hex()}", "wb") as temporary:
             marshal.dump(code, temporary)

@@ -21,6 +21,7 @@ AJP = (Path(__file__).resolve().parents[3] / "plugins/module_utils/systems/tomca
 )
 # It runs alone on a node, and these requests name no user.
 AJP = AJP.replace("from ....host.peers import check_local_peer", "")
+AJP = AJP.replace("from ....parsing.text import encode_text", "encode_text = str.encode")
 #: Requests pages in order, each with its cookie. Prints the status, session and text of each as JSON.
 REQUEST = """
 import json, sys, urllib.error, urllib.request

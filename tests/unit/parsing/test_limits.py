@@ -89,7 +89,9 @@ EXCESSES: list[tuple[str, str, Callable[[], Files]]] = [
         "could add",
         lambda: {"main": f"<!DOCTYPE a [<!ATTLIST b c CDATA '{'d' * 90_000}'>]><a>{'<b/>' * 90_000}</a>"},
     ),
-    ("rehearsal.yml", "64 deep", lambda: {"main": "[" * 5000}),
+    ("rehearsal.yml", "64 deep", lambda: {"main": "[\n" * 5000}),
+    # libyaml reads ahead within a line, and meets its own limit first.
+    ("rehearsal.yml", "maximum nesting depth", lambda: {"main": "[" * 5000}),
     ("rehearsal.yml", "aliases add", lambda: {"main": "a0: &a0 {b: c}\n" + repeat("a@: &a@ {<<: [*a^, *a^]}\n", 40)}),
 ]
 

@@ -21,6 +21,9 @@ from module_utils.daemon.host.process.worker_client import WorkerClient
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
 
+# The daemon has one thread when it forks. A process of pytest-xdist has two.
+pytestmark = pytest.mark.filterwarnings("ignore:.*use of fork:DeprecationWarning")
+
 
 def load(text: str) -> str:
     if text == "bad":
