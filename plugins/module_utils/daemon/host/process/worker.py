@@ -10,6 +10,7 @@ exits when the daemon closes the channel.
 
 from __future__ import annotations
 
+import ctypes
 import os
 import pickle
 import queue
@@ -33,6 +34,7 @@ if TYPE_CHECKING:
 
 OUTPUT_LIMIT = 16384
 _HEADER = struct.Struct("=I")
+_MFD_CLOEXEC = 1
 
 
 @dataclass(frozen=True)
@@ -309,7 +311,10 @@ def _call_or_return_error(load: Callable[..., Any], arguments: tuple[Any, ...]) 
 
 def _create_memory_file(content: bytes) -> int:
     """Return the descriptor of a memory file with this content. Unlike a pipe, it never blocks the writer."""
-    descriptor = os.memfd_create("stdin")
+    # A Python that was built for an old C library lacks os.memfd_create.
+    descriptor: int = ctypes.CDLL(None, use_errno=True).memfd_create(b"stdin", _MFD_CLOEXEC)
+    if descriptor < 0:
+        raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
     os.write(descriptor, content)
     os.lseek(descriptor, 0, os.SEEK_SET)
     return descriptor
