@@ -22,7 +22,7 @@ _compile = getattr(zipimport, "_compile_source", None)  # private to Python; wit
 
 
 def _compile_cached(pathname: str, source: bytes, *module: str) -> CodeType:
-    """Return the compiled `source` of a file in a zip file, from the cache if possible. Python 3.15 names the module."""
+    """Return the compiled `source` of a file in a zip file, from the cache if possible."""
     name = pathname.rpartition(".zip" + os.sep)[2].rpartition(".pyz" + os.sep)[2].replace(os.sep, ".")
     digest = _imp.source_hash(0, source).hex()
     path = f"{_CACHE_DIRECTORY}/{name}-{sys.implementation.cache_tag}-{digest}"

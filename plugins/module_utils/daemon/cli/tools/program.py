@@ -7,9 +7,9 @@ from __future__ import annotations
 import contextlib
 import getopt
 import os
-import select
 import signal
 import subprocess
+import time
 
 from ...config.directives import DIRECTIVES
 from ...config.load import read_node_name
@@ -66,9 +66,10 @@ def _stop_daemon(call: Call, pid: int | None) -> Result:
             return Result(code)
         pid = find_daemon_pid(call.runtime_directory)  # one that was started by hand
     if pid is not None:
-        with contextlib.suppress(ProcessLookupError), open(os.pidfd_open(pid), "rb") as process:
-            signal.pidfd_send_signal(process.fileno(), signal.SIGTERM)
-            select.select([process], [], [])
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGTERM)
+        while find_daemon_pid(call.runtime_directory) == pid:
+            time.sleep(0.05)
     return Result(0, message=message)
 
 
