@@ -51,7 +51,7 @@ import threading
 
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.readers import READERS
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.survey import read_survey
-from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT
 
@@ -82,7 +82,7 @@ def main() -> None:
     timer = threading.Timer(_HOST_LIMIT_S, give_up, [module])
     timer.daemon = True
     timer.start()
-    node = Node.for_module(module.run_command, module.params["salt"])
+    node = Inspector.for_module(module.run_command, module.params["salt"])
     readers = {name: READERS[name] for name in module.params["systems"]}
     module.exit_json(changed=False, survey=read_survey(node, readers, has_exports=module.params["export"]))
 

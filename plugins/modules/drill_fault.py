@@ -353,7 +353,7 @@ import os
 
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.actions import ACTIONS, HealError
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.kinds import KINDS
-from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.model import FaultError, ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.model import FaultError, FaultRefusedError
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.state_directory import (
     StateDirectory,
     detect_manager,
@@ -422,7 +422,7 @@ def main() -> None:
             with open_directory(options["path"]) as directory:
                 arguments["path"] = os.readlink(f"/proc/self/fd/{directory}")
         result = ACTIONS[module.params["state"]](arguments, state_dir, module.check_mode)
-    except ValidationError as error:
+    except FaultRefusedError as error:
         module.fail_json(msg=str(error), reasons=error.reasons)
     except HealError as error:
         module.fail_json(msg=str(error), healed=error.healed, faults=error.faults)

@@ -109,7 +109,7 @@ data:
 
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
-from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node as Host
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.host.limits import limit_time
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
@@ -118,7 +118,10 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
     LOGIN,
     run_on_node,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import Node, choose_login
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import (
+    LocalNode,
+    choose_login,
+)
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.members import (
     list_members,
     list_served,
@@ -162,7 +165,7 @@ def main() -> None:
         supports_check_mode=True,
     )
 
-    def read(node: Node) -> State:
+    def read(node: LocalNode) -> State:
         password = node.password
         node = choose_login(node, module.params["former_password"])
         is_accepted = module.params["expect"] == "healthy_or_stopped" and node.describe_manual_stop()
@@ -178,7 +181,7 @@ def main() -> None:
         if module.params["repository"] is not None and list_served(state):
             state["contents"] = read_contents(node.client, module.params["repository"])
         state["is_leaving"] = module.params["expect"] == "nothing"
-        add_parts(state, Host.for_module(module.run_command, module.params["salt"]), parts, list_members(state))
+        add_parts(state, Inspector.for_module(module.run_command, module.params["salt"]), parts, list_members(state))
         return state
 
     run_on_node(module, read)

@@ -104,7 +104,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
     LOGIN,
     run_on_node,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import LocalNode
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.repositories import (
     choose_snapshot,
     read_indices,
@@ -203,7 +203,7 @@ def main() -> None:
         supports_check_mode=True,
     )
 
-    def run_action(node: Node) -> SnapshotResult:
+    def run_action(node: LocalNode) -> SnapshotResult:
         action, summary = actions[module.params["state"]]
         started_at = time.monotonic()
         result = action(module, node.client)

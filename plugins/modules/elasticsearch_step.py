@@ -55,7 +55,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.validate import validate_config
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.config.generated import Secrets
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import run_on_node
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import LocalNode
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.secrets import read_secrets
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.storage import verify_repositories
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import Validation
@@ -75,74 +75,74 @@ class StepResult(TypedDict, total=False):
     has_secrets: bool
 
 
-def validate_files(module: NodeModule, node: Node) -> StepResult:
+def validate_files(module: NodeModule, node: LocalNode) -> StepResult:
     """Compare the node with its rendered files."""
     return {"validation": validate_config(node, module.params["config"])}
 
 
-def stage_files(module: NodeModule, node: Node) -> StepResult:
+def stage_files(module: NodeModule, node: LocalNode) -> StepResult:
     """Prepare program, configuration, keystore and plugins in the staging directory."""
     apply.stage_files(node, module.params["config"])
     return {"changed": True}
 
 
-def run_test_node(module: NodeModule, node: Node) -> StepResult:
+def run_test_node(module: NodeModule, node: LocalNode) -> StepResult:
     """Test the staged files by starting a second, empty node with them."""
     apply.run_test_node(node, module.params["config"])
     return {"changed": False}
 
 
-def back_up_and_stop(module: NodeModule, node: Node) -> StepResult:
+def back_up_and_stop(module: NodeModule, node: LocalNode) -> StepResult:
     """Copy the files of the node for a rollback, and stop it."""
     apply.back_up_and_stop(node)
     apply.give_keystore_to_root(node, module.params["config"])
     return {"changed": True}
 
 
-def install_files(module: NodeModule, node: Node) -> StepResult:
+def install_files(module: NodeModule, node: LocalNode) -> StepResult:
     """Give the stopped node its staged files, and move its data if needed."""
     apply.install_files(node, module.params["config"], module.params["arguments"], module.params["is_wiped"])
     return {"changed": True}
 
 
-def restore_files(module: NodeModule, node: Node) -> StepResult:
+def restore_files(module: NodeModule, node: LocalNode) -> StepResult:
     """Start the node with its previous files, after a change has failed."""
     return {"changed": True, "msg": apply.restore_files(node, module.params["config"]["settle_timeout"])}
 
 
-def finish_change(module: NodeModule, node: Node) -> StepResult:
+def finish_change(module: NodeModule, node: LocalNode) -> StepResult:
     """Update the CA for clients. Remove the staged files, the backup and the downloads."""
     apply.write_http_ca(node, module.params["config"])
     apply.finish_change(node)
     return {"changed": True}
 
 
-def stop_leaving_node(_module: NodeModule, node: Node) -> StepResult:
+def stop_leaving_node(_module: NodeModule, node: LocalNode) -> StepResult:
     """Stop a node that leaves the cluster. A later run may start it again."""
     node.stop()
     return {"changed": True}
 
 
-def write_objects(module: NodeModule, node: Node) -> StepResult:
+def write_objects(module: NodeModule, node: LocalNode) -> StepResult:
     """Write the templates, snapshot repositories, policies, roles and users that differ."""
     differences = apply_objects(node.client, module.params["config"]["objects"], module.check_mode)
     return {"changed": bool(differences), "differing": differences}
 
 
-def check_repositories(_module: NodeModule, node: Node) -> StepResult:
+def check_repositories(_module: NodeModule, node: LocalNode) -> StepResult:
     """Let the server test that all nodes can write to its repositories."""
     errors = verify_repositories(node.client)
     raise_errors(f"snapshots into {name} would fail. Mount its storage on all nodes: {errors[name]}" for name in errors)
     return {"changed": False}
 
 
-def generate_secrets(module: NodeModule, node: Node) -> StepResult:
+def generate_secrets(module: NodeModule, node: LocalNode) -> StepResult:
     """Generate the password and the CA that this node lacks, or make a stage of their rotation. Return them."""
     is_changed = secrets.generate_secrets(node, module.params["config"], module.params["stage"])
     return {"changed": is_changed, "secrets": read_secrets(node.service), "has_secrets": True}
 
 
-def import_secrets(module: NodeModule, node: Node) -> StepResult:
+def import_secrets(module: NodeModule, node: LocalNode) -> StepResult:
     """Keep the generated secrets, and make the certificate of this node from them."""
     config = module.params["config"]
     stage = module.params["stage"]
@@ -155,7 +155,7 @@ def import_secrets(module: NodeModule, node: Node) -> StepResult:
     return {"changed": True}
 
 
-def load_certificates(module: NodeModule, node: Node) -> StepResult:
+def load_certificates(module: NodeModule, node: LocalNode) -> StepResult:
     """Let the node use a new key and certificate, without a restart."""
     config = module.params["config"]
     paths = [file["dest"] for file in config["certificates"]]
@@ -163,7 +163,7 @@ def load_certificates(module: NodeModule, node: Node) -> StepResult:
     return {"changed": True}
 
 
-def change_password(module: NodeModule, node: Node) -> StepResult:
+def change_password(module: NodeModule, node: LocalNode) -> StepResult:
     """Set the new password of the role's user."""
     config = module.params["config"]
     former_password = module.params["former_password"]
@@ -174,7 +174,7 @@ def change_password(module: NodeModule, node: Node) -> StepResult:
     return {"changed": secret_change.change_password(node, config, former_password)}
 
 
-STEPS: dict[str, Callable[[NodeModule, Node], StepResult]] = {
+STEPS: dict[str, Callable[[NodeModule, LocalNode], StepResult]] = {
     "validate": validate_files,
     "stage": stage_files,
     "test": run_test_node,
@@ -216,7 +216,7 @@ def main() -> None:
         # The user of the node has to read the unpacked files.
         os.umask(0o022)
 
-    def run_step(node: Node) -> StepResult:
+    def run_step(node: LocalNode) -> StepResult:
         module.params["config"] = secrets.add_generated_password(module.params["config"], node.service)
         return STEPS[step](module, node)
 

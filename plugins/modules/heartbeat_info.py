@@ -190,7 +190,7 @@ import os
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
-from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.read.members import list_members
@@ -221,7 +221,7 @@ def main() -> None:
     arguments = module.params
     expected = Expected(arguments["absent"], arguments["groups"], arguments["configuration_hash"])
 
-    node = Node.for_module(module.run_command, arguments["salt"])
+    node = Inspector.for_module(module.run_command, arguments["salt"])
     installation = Installation(arguments["service_name"], arguments["config_dir"], arguments["linux_ha"])
     ask = functools.partial(send_request, runtime_directory=arguments["runtime_dir"], timeout_s=arguments["timeout"])
     try:

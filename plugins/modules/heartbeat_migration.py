@@ -72,10 +72,10 @@ groups:
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.config.load import load_directory, read_node_name
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.migration.node import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.migration.node import MigratingNode
 
 
-def run_step(node: Node, step: str, holds: list[str], lacks: list[str]) -> tuple[bool, list[str]]:
+def run_step(node: MigratingNode, step: str, holds: list[str], lacks: list[str]) -> tuple[bool, list[str]]:
     """Do the step; return whether it changed the node, and the groups to report."""
     if step == "hand_over":
         groups = node.hand_over()
@@ -106,7 +106,7 @@ def main() -> None:
     if loaded.configuration is None:
         module.fail_json(msg="; ".join(map(str, loaded.errors())))
         return
-    node = Node(
+    node = MigratingNode(
         module.run_command,
         lambda request: send_request(request, "/run/heartbeat", arguments["timeout"]),
         loaded.configuration,

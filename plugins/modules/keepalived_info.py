@@ -271,7 +271,7 @@ import os
 
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
-from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.read.members import list_members
@@ -293,7 +293,7 @@ def main() -> None:
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
     params = module.params
-    node = Node.for_module(module.run_command, params["salt"])
+    node = Inspector.for_module(module.run_command, params["salt"])
     daemon = Daemon(f"{params['service_name']}.service", params["config_dir"])
     try:
         state = read_state(node, daemon, params["parts"], params["wait"], params["holds"])

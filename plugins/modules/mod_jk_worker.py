@@ -125,10 +125,10 @@ def change_workers(module: NodeModule) -> None:
     activation = params["activation"]
     drain = status.Drain(params["quiet_seconds"])
 
-    def read_selected_members() -> list[status.Member]:
+    def read_selected_members() -> list[status.BalancerMember]:
         return [member for member in status.read_members(url) if member.name in names]
 
-    def read_progress() -> tuple[list[status.Member], list[str]]:
+    def read_progress() -> tuple[list[status.BalancerMember], list[str]]:
         members = read_selected_members()
         return members, [] if activation == "active" else drain.find_in_use(members, time.monotonic())
 

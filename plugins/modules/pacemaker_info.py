@@ -290,7 +290,7 @@ not_expressible:
 
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
-from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
@@ -331,7 +331,7 @@ def main() -> None:
     params = module.params
     cli = make_cli(module)
 
-    node = Node.for_module(module.run_command, params["salt"])
+    node = Inspector.for_module(module.run_command, params["salt"])
     parts = [*params["parts"], "slow"] if params["simulates_failover"] else params["parts"]
     layout = complete_layout(params["layout"])
     query = Query(layout, select_keys(Expectation, params), parts, params["wait"], params["simulates_failover"])

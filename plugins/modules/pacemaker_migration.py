@@ -64,7 +64,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.con
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.verbs.migration.steps import (
     CHANGES,
-    Node,
+    ConvertedNode,
     run_migration_step,
 )
 
@@ -87,7 +87,7 @@ def main() -> None:
     conversion = convert_files(read_text(f"{directory}/ha.cf"), read_text(f"{directory}/haresources"), ())
     resources = [*module.params["resources"], *conversion.variables.get("pacemaker_resources", ())]
     vips = [entry.get("vip", entry) for entry in resources]
-    node = Node(
+    node = ConvertedNode(
         make_cli(module),
         complete_layout(module.params["layout"]),
         directory,

@@ -234,7 +234,7 @@ cluster:
 
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
-from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.host.limits import limit_time
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError, poll
@@ -283,12 +283,12 @@ def main() -> None:
     try:
         with limit_time(params["wait"] + LIMIT_SECONDS, "reading the cluster does not end. Check CLUSTER NODES"):
             state = poll(
-                lambda: read_state(Node.for_module(module.run_command, params["salt"]), params),
+                lambda: read_state(Inspector.for_module(module.run_command, params["salt"]), params),
                 lambda state: is_settled(state, params),
                 params["wait"],
                 POLL_SECONDS,
             )
-        add_parts(state, Node.for_module(module.run_command, params["salt"]), params["parts"], list_members(state))
+        add_parts(state, Inspector.for_module(module.run_command, params["salt"]), params["parts"], list_members(state))
     except PermissionError as error:
         module.fail_json(msg=f"{error}. {NEEDS_ROOT}")
     except (ValidationError, ValueError, HostError, OSError) as error:

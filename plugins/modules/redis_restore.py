@@ -110,15 +110,15 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.module import No
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.instance.snapshot import (
     serve_snapshot,
 )
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.transfer import (
+    TargetCluster,
+    TransferError,
+)
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.arguments import (
     CONNECTION_OPTIONS,
     build_credentials,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.resp import CommandError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.transfer import (
-    TargetCluster,
-    TransferError,
-)
 
 
 def main() -> None:

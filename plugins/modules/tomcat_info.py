@@ -116,7 +116,7 @@ import os
 
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.machine import add_parts
 from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader import FACTS_OPTIONS
-from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError, poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
@@ -166,12 +166,12 @@ def main() -> None:
         )
         # A Node remembers processes and sockets, so each try gets a new one.
         state = poll(
-            lambda: read_state(Node.for_module(module.run_command, salt), query),
+            lambda: read_state(Inspector.for_module(module.run_command, salt), query),
             lambda state: not state["problems"],
             module.params["wait"],
             1,
         )
-        add_parts(state, Node.for_module(module.run_command, salt), query.parts, list_members(state))
+        add_parts(state, Inspector.for_module(module.run_command, salt), query.parts, list_members(state))
     except (ValidationError, HostError, OSError) as error:
         module.fail_json(msg=str(error))
     module.exit_json(changed=False, **state)

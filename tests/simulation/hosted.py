@@ -13,7 +13,7 @@ from collections import deque
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from module_utils.daemon.core.node import Node
+from module_utils.daemon.core.node import CoreNode
 from module_utils.daemon.host.loop import Timer
 from module_utils.daemon.host.net.addresses import Addresses
 from module_utils.daemon.host.net.announce import Announcer
@@ -182,10 +182,10 @@ class HostedWorld(World):
         super().boot(name)
         host.services.start_monitoring()
 
-    def _create_node(self, machine: Machine, found: frozenset[str]) -> Node:
+    def _create_node(self, machine: Machine, found: frozenset[str]) -> CoreNode:
         services = self.hosts[machine.name].services.list_states()
         memory = self.load_memory(machine.name)
-        return Node(
+        return CoreNode(
             machine.name, machine.configuration, leftover_keys=found, memory=memory, services=services, now=self.now
         )
 

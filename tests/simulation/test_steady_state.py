@@ -23,17 +23,17 @@ from simulator.samples import build_sample
 def record_run(run: Callable[[], object], *, has_shortcut: bool) -> tuple[list[object], int]:
     """Return all that the nodes have done, and how many events came in a steady state."""
     trace: list[object] = []
-    handle = node.Node.handle
+    handle = node.CoreNode.handle
     steady = []
 
-    def record(self: node.Node, event: Event, now: int) -> Effects:
+    def record(self: node.CoreNode, event: Event, now: int) -> Effects:
         steady.append(self._steady is not None)
         effects = handle(self, event, now)
         trace.append((self.name, now, effects, self.next_deadline()))
         return effects
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(node.Node, "handle", record)
+        patch.setattr(node.CoreNode, "handle", record)
         if not has_shortcut:
             patch.setattr(node, "is_at_rest", lambda _context: False)
         run()

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from checkup_world import build_machine
 from module_utils.daemon.config.load import load_directory
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.planning.assessment import Decision
@@ -26,7 +26,7 @@ from pipeline_run import NODE_OPTIONS, PipelineRun, decide
 VIP = "192.0.2.100"
 KEY = "IPaddr::192.0.2.100"
 GROUP = {"node": "n1", "addresses": [{"ip": VIP}]}
-NODE = Node(lambda _command: (1, "", ""), "salt")
+NODE = Inspector(lambda _command: (1, "", ""), "salt")
 _LISTS = (
     "errors", "findings", "reasons", "other_reasons", "missing", "boot_units", "metrics_reasons", "split_brain_risks",
     "removed_addresses", "foreign_files", "new_addresses", "ending_services", "starting_services",

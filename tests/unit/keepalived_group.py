@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from checkup_world import build_machine
 from module_utils.catalogue.finding import Finding
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
@@ -141,7 +141,7 @@ class Group:
         state["interfaces"][state["default_interface"]] += entries
 
     def _describe_files(self, host: str, document: parser.Document, content: str, salt: str) -> Any:
-        node = Node(lambda _command: (1, "", ""), salt)
+        node = Inspector(lambda _command: (1, "", ""), salt)
         return describe_files(node, document, header.parse_header(content), self.node_findings.get(host, ()))
 
     def read_states(self) -> dict[str, Any]:

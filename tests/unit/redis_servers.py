@@ -13,7 +13,7 @@ from unittest import mock
 from checkup_world import build_machine
 from module_utils.catalogue.facts import NODE_PARTS
 from module_utils.host.accounts import ROOT
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.pipeline.types import StateQuery
 from module_utils.systems.redis_cluster.config.instance import InstanceFiles
 from module_utils.systems.redis_cluster.config.parser import parse_config
@@ -33,7 +33,7 @@ n2:7001 192.0.2.2:7001@17001 slave n1:7000 0 0 1 connected
 n3:7001 192.0.2.3:7001@17001 slave n2:7000 0 0 2 connected
 n1:7001 192.0.2.1:7001@17001 slave n3:7000 0 0 3 connected
 """
-NODE = Node(lambda _command: (0, "", ""), "salt")
+NODE = Inspector(lambda _command: (0, "", ""), "salt")
 
 
 class Server(LocalInstance):

@@ -20,7 +20,7 @@ from unittest import mock
 
 from checkup_world import build_machine
 from module_utils.catalogue.facts import NODE_PARTS
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.systems.tomcat.config.mod_jk.parser import parse_live_files
 from module_utils.systems.tomcat.config.mod_jk.schema import REVISION_PROPERTY
 from module_utils.systems.tomcat.read import ajp, balancer, copies, daemons, drains, sessions, status
@@ -185,12 +185,12 @@ class Nodes:
         route = cookie.partition(".")[2] if self.is_sticky else "other"
         return ajp.Response(self.page_status, (f"{self.cookie}=1.{route}",))
 
-    def _read_members(self, host: str, _url: str) -> Optional[list[status.Member]]:
+    def _read_members(self, host: str, _url: str) -> Optional[list[status.BalancerMember]]:
         if not self._is_up(host) or host in self.hanging:
             return None
         file = parse_live_files(self.cluster.configs[host]["balancer"]["layout"]).workers
         members = [
-            status.Member(name, pool.name, "OK", file.workers[name].activation, 0, 0, 0, 0)
+            status.BalancerMember(name, pool.name, "OK", file.workers[name].activation, 0, 0, 0, 0)
             for pool in file.workers.values()
             if pool.type == "lb"
             for name in file.list_members(pool.name)
@@ -203,7 +203,7 @@ class Nodes:
         machine["exposures"] = {"replication-open tcp/4000": "closed", **machine["exposures"]}
         if host == self.holder:
             machine["interfaces"]["eth0"].append({"address": VIP, "prefix": 24, "scope": "global", "label": "eth0"})
-        node = Node(partial(self._run, host), "salt")
+        node = Inspector(partial(self._run, host), "salt")
         node.interfaces = machine["interfaces"]
         node.listeners = []
         patches = [

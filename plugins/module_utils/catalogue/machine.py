@@ -18,7 +18,7 @@ from ..host.certificates import Expiry, read_expiry
 from ..host.cloud_init import rewrites_hosts_file
 from ..host.files import is_written_since, read_text
 from ..host.firewall_text import judge_port
-from ..host.inspection import Node
+from ..host.inspection import Inspector
 from ..host.machine import list_update_timers, read_machine_id
 from ..host.network import read_links, resolve_name
 from ..host.packet_filter import Verdict, choose_worst, judge_stranger, read_tables
@@ -86,7 +86,7 @@ def build_query(members: Sequence[Member[Any, Any]]) -> list[MemberQuery]:
     ]
 
 
-def read_machine(node: Node, members: Sequence[MemberQuery], *, has_slow_part: bool = False) -> Machine:
+def read_machine(node: Inspector, members: Sequence[MemberQuery], *, has_slow_part: bool = False) -> Machine:
     """Return this host. Raises HostError, OSError."""
     run = node.run
     ports = sorted({port for member in members for port in member["ports"]})
@@ -156,7 +156,7 @@ def _read_certificates(run: Run, members: Sequence[MemberQuery]) -> dict[str, Ex
     return expiries
 
 
-def _judge_exposures(node: Node, members: Sequence[MemberQuery]) -> dict[str, Verdict]:
+def _judge_exposures(node: Inspector, members: Sequence[MemberQuery]) -> dict[str, Verdict]:
     exposures = [exposure for member in members for exposure in member["exposures"]]
     for listener in node.listeners:
         if "corosync-qnetd" in listener["owners"]:
@@ -239,7 +239,7 @@ def _list_replaced_code(pid: int) -> list[str]:
     return [path.removesuffix(" (deleted)") for path in replaced[:1]]
 
 
-def add_parts(state: StateParts, node: Node, parts: Collection[Part], members: Sequence[Member[Any, Any]]) -> None:
+def add_parts(state: StateParts, node: Inspector, parts: Collection[Part], members: Sequence[Member[Any, Any]]) -> None:
     """For the module SYSTEM_info: note in a state which parts it has, and add the machine if that is one of them."""
     state["parts"] = sorted({"runtime", *parts})
     if "machine" in parts:

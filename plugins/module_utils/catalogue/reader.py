@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any, Generic, TypedDict, TypeVar
 
-from ..host.inspection import Node
+from ..host.inspection import Inspector
 from .facts import NODE_PARTS, Machine, Member, Part
 
 StateT = TypeVar("StateT")
@@ -28,11 +28,11 @@ class Reader(Generic[StateT, ExportT]):
 
     #: Find the daemons, and read each with all parts but machine, by the same function as the module SYSTEM_info.
     #: Returns at once if the system is not there.
-    find_states: Callable[[Node], Sequence[StateT]]
+    find_states: Callable[[Inspector], Sequence[StateT]]
     #: A pure function: return the members that a state describes, from whichever parts it has.
     list_members: Callable[[StateT], Sequence[Member[Any, Any]]]
     #: Only for adopt: return the files and secrets of a member, as plain data. Raises HostError, OSError.
-    read_export: Callable[[Node, Member[Any, Any]], ExportT]
+    read_export: Callable[[Inspector, Member[Any, Any]], ExportT]
 
 
 #: for the argument spec of each module SYSTEM_info; see the documentation fragment ``facts``

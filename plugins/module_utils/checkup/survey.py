@@ -11,7 +11,7 @@ from ..catalogue.facts import Machine, Member
 from ..catalogue.machine import build_query, read_machine
 from ..catalogue.reader import Reader
 from ..host.exported_files import describe_undecoded
-from ..host.inspection import Node
+from ..host.inspection import Inspector
 from ..parsing.text import has_undecoded
 from .unsupported import list_unsupported
 
@@ -39,11 +39,11 @@ class Survey(TypedDict):
     skipped: list[str]
     #: the failover software that no system reads
     unsupported: list[str]
-    #: see ``Node.not_checked``
+    #: see ``Inspector.not_checked``
     not_checked: list[str]
 
 
-def read_survey(node: Node, readers: Mapping[str, Reader[Any, Any]], *, has_exports: bool = False) -> Survey:
+def read_survey(node: Inspector, readers: Mapping[str, Reader[Any, Any]], *, has_exports: bool = False) -> Survey:
     """Return this host with its members. A system that cannot be read does not hide the others."""
     states = {}
     exports = {}
@@ -76,7 +76,7 @@ def read_survey(node: Node, readers: Mapping[str, Reader[Any, Any]], *, has_expo
     }
 
 
-def _read_export(node: Node, reader: Reader[Any, Any], member: Member[Any, Any]) -> object:
+def _read_export(node: Inspector, reader: Reader[Any, Any], member: Member[Any, Any]) -> object:
     """An error concerns only the cluster of this member."""
     try:
         export = reader.read_export(node, member)

@@ -20,7 +20,7 @@ from .control.report import HostFacts, build_report, format_status_line
 from .control.scripts import Directories, Scripts
 from .control.server import ControlServer, Credentials, Reply
 from .control.telemetry import Telemetry
-from .core.node import Node
+from .core.node import CoreNode
 from .core.reload import Reloaded
 from .host import realtime
 from .host.clock import wall_s
@@ -159,7 +159,7 @@ class Daemon:
         # initdead counts from here, because no peer could be heard before
         now = self._loop.now()
         configuration = self._host.resolve_configuration(self._configuration)
-        self._node = Node(
+        self._node = CoreNode(
             self._identity.name,
             configuration,
             leftover_keys=self._leftovers,

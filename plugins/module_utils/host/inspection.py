@@ -31,7 +31,7 @@ _ResultT = TypeVar("_ResultT")
 
 
 @dataclass
-class Node:
+class Inspector:
     """This host. ``run`` returns the exit code 127 for a program that is missing, and 124 after a timeout."""
 
     run: Run
@@ -49,7 +49,7 @@ class Node:
     _seconds_by_account: dict[str, float] = field(default_factory=dict)
 
     @classmethod
-    def for_module(cls, run_command: Callable[..., tuple[int, str, str]], salt: str = "") -> Node:
+    def for_module(cls, run_command: Callable[..., tuple[int, str, str]], salt: str = "") -> Inspector:
         """Return this host for a module. ``run_command`` is that method of its AnsibleModule."""
         return cls(lambda command: run_command([*_PREFIX, *command]), salt)
 

@@ -29,7 +29,7 @@ class UnsafePathError(OSError):
 
 
 @dataclass(frozen=True)
-class Step:
+class PathPart:
     """One name on the way to a file."""
 
     #: without links before the last name
@@ -54,7 +54,7 @@ class Step:
 class _Walk:
     """Follows one path. It keeps each descriptor open until ``stack`` is closed."""
 
-    def __init__(self, stack: contextlib.ExitStack, steps: list[Step]) -> None:
+    def __init__(self, stack: contextlib.ExitStack, steps: list[PathPart]) -> None:
         self._stack = stack
         self._steps = steps
         self._links = 0
@@ -70,7 +70,7 @@ class _Walk:
             location = "/"
         for name in filter(None, path.split("/")):
             entry = self.open_name(name, current)
-            step = Step(os.path.normpath(os.path.join(location, name)), os.fstat(entry), os.fstat(current))
+            step = PathPart(os.path.normpath(os.path.join(location, name)), os.fstat(entry), os.fstat(current))
             self._steps.append(step)
             if not stat.S_ISLNK(step.status.st_mode):
                 current = entry
@@ -86,7 +86,7 @@ class _Walk:
                 location = step.path
             else:
                 current, location = self.follow(os.readlink("", dir_fd=entry), current, location)
-            self._steps.append(Step(step.path, step.status, step.parent, os.fstat(current), process_uid))
+            self._steps.append(PathPart(step.path, step.status, step.parent, os.fstat(current), process_uid))
         return current, location
 
 
@@ -100,7 +100,7 @@ def _read_process_uid(directory: int) -> int:
 
 
 @contextlib.contextmanager
-def walk_path(path: str, steps: list[Step]) -> Iterator[int]:
+def walk_path(path: str, steps: list[PathPart]) -> Iterator[int]:
     """Yield an O_PATH descriptor, and append the way there to ``steps``, also if it ends early. Raises OSError."""
     with contextlib.ExitStack() as stack:
         try:
@@ -123,7 +123,7 @@ def open_directory(path: str) -> Iterator[int]:
     if os.geteuid() != 0:
         descriptor = os.open(path, os.O_RDONLY | os.O_DIRECTORY)
     else:
-        steps: list[Step] = []
+        steps: list[PathPart] = []
         with walk_path(path, steps) as handle:
             for step in steps:
                 if step.target and (authors := step.link_authors - {step.target.st_uid}):
@@ -178,7 +178,7 @@ def open_regular_file(path: str) -> BinaryIO:
     path = os.fspath(path)
     if os.geteuid() != 0:
         return _open_if_regular(path, path)
-    steps: list[Step] = []
+    steps: list[PathPart] = []
     with walk_path(path, steps) as handle:
         for uid in {uid for step in steps for uid in step.link_authors}:
             with acting_as(find_account(uid)), _open_if_regular(path, path) as file:

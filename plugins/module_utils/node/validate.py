@@ -10,7 +10,7 @@ from typing import Any, Optional, TypedDict
 from ..catalogue.facts import Machine
 from ..catalogue.finding import FindingData
 from ..catalogue.machine import MemberQuery, read_machine
-from ..host.inspection import Node
+from ..host.inspection import Inspector
 from ..host.process import Run
 from ..host.systemd import UnitReport, verify_changed_units
 from ..trust.files import describe_unsafe_files, format_refusal
@@ -60,6 +60,6 @@ def check_change(run: Run, request: CheckRequest) -> CheckReport:
         ],
         tool_errors=[format_refusal(f"{FIREWALL_TOOL} runs", reason)] if reason else [],
         units=verify_changed_units(run, request["units"]),
-        machine=None if request["members"] is None else read_machine(Node.for_module(run), request["members"]),
+        machine=None if request["members"] is None else read_machine(Inspector.for_module(run), request["members"]),
         directory_errors=check_needs(request["system"], Footprint(**footprint)) if footprint else [],
     )

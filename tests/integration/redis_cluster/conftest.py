@@ -33,9 +33,9 @@ from module_utils.systems.redis_cluster.change.topology.migrate import Pace, Pro
 from module_utils.systems.redis_cluster.change.topology.planner import Plan, plan_present
 from module_utils.systems.redis_cluster.change.topology.reconcile import Outcome, reconcile
 from module_utils.systems.redis_cluster.change.topology.takeover import take_over
-from module_utils.systems.redis_cluster.config import guard
 from module_utils.systems.redis_cluster.config.desired import DesiredTopology, build_desired_topology
 from module_utils.systems.redis_cluster.config.parser import Config, parse_config
+from module_utils.systems.redis_cluster.programs import guard
 from module_utils.systems.redis_cluster.read.discovery import read_views
 from module_utils.systems.redis_cluster.read.report import build_report
 from module_utils.systems.redis_cluster.read.resp import Client, CommandError, Credentials, Unreachable

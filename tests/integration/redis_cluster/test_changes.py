@@ -22,7 +22,7 @@ from unittest import mock
 import pytest
 import role_docs
 from module_utils.host.files import write_atomically
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.host.process import HostError, poll
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.change.apply import apply_action
@@ -378,7 +378,7 @@ def test_verify_names_users_that_cannot_log_in(machine: Machine) -> None:
         "write_test": True,
         "check_majority": False,
     }
-    state = read_state(Node(machine.run), arguments)
+    state = read_state(Inspector(machine.run), arguments)
     assert "cannot log in as other with a declared password" in state["problems"][0]
     assert "cannot log in as off: it was switched off by hand" in state["instance_warnings"][0]
 
@@ -423,5 +423,5 @@ def test_an_instance_that_was_stopped_by_hand_gets_its_files_and_stays_stopped(m
         "check_majority": False,
     }
     with mock.patch.object(LocalInstance, "is_stopped_by_hand", return_value=True):
-        assert read_state(Node(machine.run), {**arguments, "ports": [machine.port]})["problems"] == []
-        assert "stopped by hand" in read_state(Node(machine.run), {**arguments, "ports": None})["problems"][0]
+        assert read_state(Inspector(machine.run), {**arguments, "ports": [machine.port]})["problems"] == []
+        assert "stopped by hand" in read_state(Inspector(machine.run), {**arguments, "ports": None})["problems"][0]

@@ -17,8 +17,8 @@ from typing import Any
 import pytest
 from module_utils.programs.packing import pack_program
 from module_utils.programs.sources import collect_sources
-from module_utils.systems.redis_cluster.config import guard
 from module_utils.systems.redis_cluster.config.entries import HANDOVER_MODULE, HANDOVER_PROGRAM
+from module_utils.systems.redis_cluster.programs import guard
 
 from .watched_cluster import Cluster
 

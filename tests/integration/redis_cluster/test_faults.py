@@ -15,9 +15,9 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.change.instance import snapshot
 from module_utils.systems.redis_cluster.change.topology.execute import ExecutionError
 from module_utils.systems.redis_cluster.change.topology.reconcile import preview_changes
+from module_utils.systems.redis_cluster.change.transfer import TargetCluster, TransferError
 from module_utils.systems.redis_cluster.read.discovery import FEW_KEYS
 from module_utils.systems.redis_cluster.read.report import find_key_in_slots
-from module_utils.systems.redis_cluster.read.transfer import TargetCluster, TransferError
 
 from .filled_cluster import KEYS, LIBRARY, Cluster
 

@@ -10,7 +10,7 @@ from typing import Any
 from unittest import mock
 
 import pytest
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.systems.redis_cluster.change.topology.execute import ExecutionError
 from module_utils.systems.redis_cluster.change.topology.planner import plan_failover
 from module_utils.systems.redis_cluster.read import state
@@ -44,7 +44,7 @@ def test_a_full_disk_is_named_beside_other_problems_and_in_a_failover(servers: A
         "service_name": "none", "unit_dir": "/nonexistent", "runtime_dir": "/nonexistent",
     }  # fmt: skip
     pattern = f"holds 2 of 3 masters.*{master.name} does not take a write: MISCONF"
-    servers.wait_until(lambda: re.search(pattern, str(state.read_state(Node(mock.Mock()), arguments)["problems"])))
+    servers.wait_until(lambda: re.search(pattern, str(state.read_state(Inspector(mock.Mock()), arguments)["problems"])))
 
     # As a replica it ends at the first write that it cannot save.
     call = Client.call

@@ -15,8 +15,8 @@ from typing import Any
 from unittest import mock
 
 import pytest
-from module_utils.systems.redis_cluster.change.handover.master import read_lines, refuses_writes
-from module_utils.systems.redis_cluster.change.handover.watcher import Watcher
+from module_utils.systems.redis_cluster.programs.handover.master import read_lines, refuses_writes
+from module_utils.systems.redis_cluster.programs.handover.watcher import Watcher
 
 from .watched_cluster import Cluster
 

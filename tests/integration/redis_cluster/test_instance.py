@@ -14,10 +14,10 @@ import pytest
 from module_utils.systems.redis_cluster.change.instance import sandbox
 from module_utils.systems.redis_cluster.change.instance.sandbox import ConfigRejected, run_test_server
 from module_utils.systems.redis_cluster.change.instance.snapshot import serve_snapshot
+from module_utils.systems.redis_cluster.change.transfer import TransferError
 from module_utils.systems.redis_cluster.config.acl import hash_password
 from module_utils.systems.redis_cluster.config.instance import InstanceFiles
 from module_utils.systems.redis_cluster.config.parser import parse_config
-from module_utils.systems.redis_cluster.read.transfer import TransferError
 
 PROGRAM = "/usr/bin/redis-check-rdb"
 SECRET = "correct horse battery"

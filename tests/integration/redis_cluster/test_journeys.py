@@ -37,7 +37,7 @@ from module_utils.systems.redis_cluster.rules.checks import (
     find_down_members,
     find_unsynced_replicas,
 )
-from module_utils.systems.redis_cluster.rules.model import Member, Topology
+from module_utils.systems.redis_cluster.rules.model import Topology, TopologyMember
 
 LIBRARY = "#!lua name=greetings\nredis.register_function('hello', function() return 'hi' end)"
 CHANGING = {"MIGRATE", "RESTORE", "FLUSHALL", "LOAD", "MEET", "ADDSLOTS", "DELSLOTS", "SETSLOT", "REPLICATE"}
@@ -173,7 +173,7 @@ class Journey:
 
     # Faults
 
-    def pair(self) -> tuple[Member, Member] | None:
+    def pair(self) -> tuple[TopologyMember, TopologyMember] | None:
         """A master and a replica that has all its data; most often a master that the run has just talked to."""
         now = self.now()
         pairs = [
@@ -190,13 +190,13 @@ class Journey:
         with contextlib.suppress(AssertionError):
             self.servers.wait_until(holds, 6)
 
-    def fail_over(self, pair: tuple[Member, Member] | None = None) -> None:
+    def fail_over(self, pair: tuple[TopologyMember, TopologyMember] | None = None) -> None:
         if pair := pair or self.pair():
             with contextlib.suppress(CommandError):
                 self.servers.ask(pair[1].address, "CLUSTER", "FAILOVER")
                 self.allow_time(lambda: self.servers.ask(pair[0].address, "ROLE")[0] == "slave")
 
-    def crash(self, pair: tuple[Member, Member] | None = None) -> None:
+    def crash(self, pair: tuple[TopologyMember, TopologyMember] | None = None) -> None:
         if pair := pair or self.pair():
             self.servers.kill(pair[0].address)
             self.allow_time(lambda: self.servers.ask(pair[1].address, "ROLE")[0] == "master")

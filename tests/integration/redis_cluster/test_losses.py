@@ -18,7 +18,7 @@ from unittest import mock
 import pytest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.redis_cluster.change.instance.snapshot import serve_snapshot
-from module_utils.systems.redis_cluster.change.topology.builder import Plan
+from module_utils.systems.redis_cluster.change.topology.builder import TopologyPlan
 from module_utils.systems.redis_cluster.change.topology.execute import ExecutionError
 from module_utils.systems.redis_cluster.change.topology.planner import plan_failover, plan_present, plan_spread
 from module_utils.systems.redis_cluster.change.topology.reconcile import preview_changes, reconcile
@@ -386,6 +386,6 @@ def test_keys_that_cannot_be_copied_are_not_discarded(servers: Any, cluster: Clu
     replica = cluster.replicas[shard]
     servers.start(*(instance.address for instance in cluster.desired.instances if instance.name not in late))
     servers.wait_until(lambda: "master_link_status:up" in servers.ask(replica.address, "INFO", "replication"))
-    plan = Plan((BackUp(replica.id, 1),), {replica.id: replica.name})
+    plan = TopologyPlan((BackUp(replica.id, 1),), {replica.id: replica.name})
     with pytest.raises(ValidationError, match=f"cannot copy all keys of {replica.name}.*send SAVE"):
         servers.executor(cluster.desired).run(plan, servers.topology(cluster.desired))

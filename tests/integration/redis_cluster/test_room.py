@@ -16,8 +16,8 @@ from module_utils.systems.redis_cluster.change.instance.snapshot import serve_fi
 from module_utils.systems.redis_cluster.change.topology import migrate, room
 from module_utils.systems.redis_cluster.change.topology.execute import ExecutionError
 from module_utils.systems.redis_cluster.change.topology.reconcile import preview_changes
+from module_utils.systems.redis_cluster.change.transfer import TargetCluster, TransferError
 from module_utils.systems.redis_cluster.read.free_space import read_free_space
-from module_utils.systems.redis_cluster.read.transfer import TargetCluster, TransferError
 
 pytestmark = pytest.mark.slow
 

@@ -10,9 +10,9 @@ import subprocess
 from dataclasses import replace
 from typing import Any
 
-from module_utils.systems.redis_cluster.change.handover.master import Instance, Master, read_lines
-from module_utils.systems.redis_cluster.change.handover.program import prepare_stop
-from module_utils.systems.redis_cluster.change.handover.watcher import Watcher
+from module_utils.systems.redis_cluster.programs.handover.master import Instance, Master, read_lines
+from module_utils.systems.redis_cluster.programs.handover.program import prepare_stop
+from module_utils.systems.redis_cluster.programs.handover.watcher import Watcher
 
 OPENSSL = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=test".split()
 

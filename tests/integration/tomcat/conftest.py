@@ -23,7 +23,7 @@ from typing import Any
 import pytest
 from module_utils.catalogue.output import format_findings
 from module_utils.catalogue.rule import Results, apply_rules
-from module_utils.host.inspection import Node as Host
+from module_utils.host.inspection import Inspector
 from module_utils.host.process import poll
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.planning.assessment import collect_facts
@@ -172,7 +172,9 @@ class Site:
             (etc / f"mods-available/{name}.load").write_text(load.format(name))
 
     def read_states(self, absent: Sequence[str] = ()) -> dict[str, Any]:
-        return {host: read_state(Host(node.run), Query(node.expected, absent)) for host, node in self.nodes.items()}
+        return {
+            host: read_state(Inspector(node.run), Query(node.expected, absent)) for host, node in self.nodes.items()
+        }
 
     def verify(self, absent: Sequence[str] = ()) -> Verdict:
         return judge_states(TOMCAT, self.read_states(absent))
@@ -256,7 +258,7 @@ class Site:
         url = arguments["url"]
         names = arguments["names"]
 
-        def read_own() -> list[status.Member]:
+        def read_own() -> list[status.BalancerMember]:
             return [member for member in status.read_members(url) if member.name in names]
 
         assert poll(

@@ -17,7 +17,7 @@ from typing import Any
 
 import pytest
 from module_utils.catalogue.acceptance import Acceptance
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.host.process import poll
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.planning.policy import judge_health
@@ -212,7 +212,7 @@ def test_a_pause_without_writes_needs_no_restart(site: Any) -> None:
     try:
         wait_until(lambda: len(list_members(app1)) == len(list_members(app2)) == 1, "both drop app3")
         # The pages that verify asks for begin sessions, too.
-        read_state(Node(app1.run), Query({**app1.expected, "instances": {"main": {"/shop": ["/shop/cart.jsp"]}}}))
+        read_state(Inspector(app1.run), Query({**app1.expected, "instances": {"main": {"/shop": ["/shop/cart.jsp"]}}}))
     finally:
         app3.send(signal.SIGCONT)
     wait_until(lambda: len(list_members(app1)) == len(list_members(app2)) == 2, "app3 is back")

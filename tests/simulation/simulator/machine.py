@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from module_utils.daemon.config.model import Configuration
-from module_utils.daemon.core.node import Node
+from module_utils.daemon.core.node import CoreNode
 from module_utils.daemon.protocol.clock import MS, SECOND
 from module_utils.daemon.protocol.events import FenceResult, GroupReport, Stage
 
@@ -61,7 +61,7 @@ class Machine:
     configuration: Configuration
     rng: random.Random
     timing: Timing = field(default_factory=Timing)
-    node: Node | None = None
+    node: CoreNode | None = None
     transport: Transport | None = None
     generation: int = 0
     powered: bool = True

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from typing import Callable
 
 from module_utils.daemon.config.model import Configuration
-from module_utils.daemon.core.node import Node
+from module_utils.daemon.core.node import CoreNode
 from module_utils.daemon.core.reload import Reloaded
 from module_utils.daemon.protocol.clock import MS
 from module_utils.daemon.protocol.effects import (
@@ -248,8 +248,8 @@ class World:
             self.network.mute[name] = hears
         self._report_network_state(self.machines[name])
 
-    def _create_node(self, machine: Machine, leftover_keys: frozenset[str]) -> Node:
-        return Node(machine.name, machine.configuration, leftover_keys=leftover_keys, now=self.now)
+    def _create_node(self, machine: Machine, leftover_keys: frozenset[str]) -> CoreNode:
+        return CoreNode(machine.name, machine.configuration, leftover_keys=leftover_keys, now=self.now)
 
     def _find_leftovers(self, machine: Machine) -> frozenset[str]:
         return frozenset(machine.to_local_key(key) for key in machine.addresses)

@@ -17,7 +17,7 @@ from module_utils.catalogue.facts import Member
 from module_utils.catalogue.machine import add_parts
 from module_utils.catalogue.rule import apply_rules
 from module_utils.catalogue.rules.root_commands import START_PROGRAM_UNSAFE
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 
 
 @pytest.mark.needs_root
@@ -35,7 +35,7 @@ def test_a_service_that_runs_a_users_script_as_root(tmp_path: Path, parts: Any, 
 
     member: Any = Member(host="a", pid=7, services=[*texts, "Filesystem::/dev/sdb"])
     state: Any = {}
-    add_parts(state, Node(run, ""), parts, [member])
+    add_parts(state, Inspector(run, ""), parts, [member])
     facts: Any = build_facts("x", [member])
     facts.machines["a"] = state["machine"]
     assert [finding.subject for finding in apply_rules([START_PROGRAM_UNSAFE], facts).findings] == units
@@ -52,7 +52,7 @@ def test_a_service_whose_program_was_replaced_waits_for_a_restart(tmp_path: Path
 
         def list_changed() -> Any:
             state: Any = {}
-            add_parts(state, Node(run, ""), ["machine"], [Member(host="a", pid=os.getpid(), services=["app"])])
+            add_parts(state, Inspector(run, ""), ["machine"], [Member(host="a", pid=os.getpid(), services=["app"])])
             return [path for path in state["machine"]["changed_files"][str(os.getpid())] if str(tmp_path) in path]
 
         before = list_changed()

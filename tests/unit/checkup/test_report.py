@@ -28,7 +28,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.checkup import report
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.adopt import adopt_cluster
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.estate import Estate
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.readers import READERS
-from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Node
+from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.operations import adoption
 from ansible_collections.steadfast.ha.plugins.plugin_utils.adopt import directory as adopt_directory
@@ -189,7 +189,7 @@ def test_a_rule_that_breaks_is_not_checked_and_hides_no_other() -> None:
 def test_a_reader_that_breaks_hides_no_other_and_shows_no_secret() -> None:
     finders: Any = {"x": lambda _node: int("hunter2"), "y": lambda node: [{"version": node.hide("hunter2")}]}
     readers: Any = {name: Reader(find, lambda state: [Member(**state)], print) for name, find in finders.items()}
-    result = survey.read_survey(Node(lambda _command: (1, "", "")), readers)
+    result = survey.read_survey(Inspector(lambda _command: (1, "", "")), readers)
     assert (list(result["errors"]), list(result["states"])) == (["x"], ["y"])
     assert "hunter2" not in str(result)
 
@@ -273,7 +273,7 @@ def test_no_reader_runs_the_program_of_another_user(name: str) -> None:
             # Popen returns a moment before the process has its new name.
             process.stdin.write(b"runs\n")
             assert process.stdout.readline() == b"runs\n"
-            node = Node(run)
+            node = Inspector(run)
             vars(node)["_processes"] = [entry for entry in node.find_processes(name) if entry.pid == process.pid]
             assert node.find_processes(name)
             survey.read_survey(node, READERS)

@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 from module_utils.host import inspection as node_module
 from module_utils.host.accounts import Account, acting_as
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.host.listeners import parse_listeners
 from module_utils.host.peers import is_unit_process
 from module_utils.host.process_table import Process, parse_account, parse_unit_name
@@ -79,7 +79,7 @@ def test_a_name_cannot_give_a_socket_to_another_process_or_user(name: str) -> No
 
 def test_a_user_uses_up_only_its_own_time(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(node_module, "ACCOUNT_LIMIT_S", 0.05)
-    node = Node(lambda _command: (0, "", ""))
+    node = Inspector(lambda _command: (0, "", ""))
     assert node.examine(build_process(7, 61001), signal.pause) is None
     assert node.examine(build_process(8, 61002), lambda: "another number without a name") is None
     assert node.examine(build_process(9, 0), lambda: "real") == "real"
@@ -87,13 +87,13 @@ def test_a_user_uses_up_only_its_own_time(monkeypatch: pytest.MonkeyPatch) -> No
 
 
 def test_a_user_cannot_fill_the_memory() -> None:
-    node = Node(lambda _command: (0, "", ""))
+    node = Inspector(lambda _command: (0, "", ""))
     assert node.examine(build_process(7, 61001), lambda: len(bytes(1 << 30))) is None
     assert "MemoryError" in node.not_checked[7]
 
 
 def test_a_real_server_that_cannot_be_read_is_more_than_a_gap() -> None:
-    node = Node(lambda _command: (0, "", ""))
+    node = Inspector(lambda _command: (0, "", ""))
     node.examine(build_process(7, 0), lambda: int("secret"))
     assert node.unread_servers == {7}
     assert "secret" not in node.not_checked[7]

@@ -13,7 +13,7 @@ import pytest
 from ansible.module_utils.basic import AnsibleModule
 from module_utils.checkup import survey
 from module_utils.host.exported_files import COMMENT_ANYWHERE, COMMENT_ON_OWN_LINE, export_text
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.host.module import NodeModule
 from module_utils.host.process import HostError
 from module_utils.node import apply
@@ -42,7 +42,7 @@ def test_adopt_keeps_a_comment_readable_and_refuses_a_value() -> None:
 def test_adopt_names_a_variable_of_a_process_that_is_not_utf8() -> None:
     reader: Any = SimpleNamespace(read_export=lambda *_arguments: {"environment": {"PASS": decode_text(b"gr\xfcn")}})
     member: Any = SimpleNamespace(program="tomcat")
-    refusal = survey._read_export(Node(lambda _command: (0, "", "")), reader, member)
+    refusal = survey._read_export(Inspector(lambda _command: (0, "", "")), reader, member)
     assert str(refusal).startswith("tomcat environment PASS: this value is not in UTF-8")
 
 

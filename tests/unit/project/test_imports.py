@@ -101,8 +101,12 @@ def test_no_package_imports_one_above_it(project: Path) -> None:
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_each_system_has_the_same_folders_in_the_same_order(project: Path, system: str) -> None:
     directory = project / "plugins/module_utils/systems" / system
-    assert {path.relative_to(directory).parts[0] for path in directory.rglob("*.py")} == set(SYSTEM_LAYERS)
+    assert {path.relative_to(directory).parts[0] for path in directory.rglob("*.py")} - {"programs"} == set(
+        SYSTEM_LAYERS
+    )
     pairs = [(path, target) for path, target in list_pairs(project) if path[:2] == target[:2] == ("systems", system)]
+    # A program for nodes uses the other folders, and they install it and read its records.
+    pairs = [(path, target) for path, target in pairs if "programs" not in (path[2], target[2])]
     assert [(path, target) for path, target in pairs if SYSTEM_LAYERS[path[2]] < SYSTEM_LAYERS[target[2]]] == []
 
 

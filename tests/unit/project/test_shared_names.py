@@ -22,7 +22,7 @@ LOCKS = {
     "pipeline/operations/lock.py": "umask 077",
     "plugins/plugin_utils/runtime/locks.py": "in Ansible's private directory",
     "systems/keepalived/config/runner/cloud.py": "in a directory with mode 0700",
-    "systems/redis_cluster/change/handover/master.py": "only Redis can read the file, and the wait has a limit",
+    "systems/redis_cluster/programs/handover/master.py": "only Redis can read the file, and the wait has a limit",
     "trust/launchers.py": "only names the program",
 }
 #: Any user can bind an abstract socket name, or the port id of a netlink socket.

@@ -14,7 +14,7 @@ from xml.etree.ElementTree import Element, SubElement, fromstring
 
 from checkup_world import build_machine
 from module_utils.catalogue.facts import NODE_PARTS
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.systems.pacemaker.config.cib.elements import ensure_section, list_primitives, make_empty_cib, to_text
 from module_utils.systems.pacemaker.config.cib.existing import find_existing_objects, find_unfenced_members
 from module_utils.systems.pacemaker.config.cib.merge import Scope, merge_cib
@@ -112,7 +112,7 @@ def build_state(number: int, text: str, cib: Element) -> Any:
             "missing": "",
             "is_active": number == 1 if primitive.address or primitive.unit else None,
         }
-    state["files"] = describe_files(Node(lambda _command: (1, "", ""), "salt"), state, text, cib)
+    state["files"] = describe_files(Inspector(lambda _command: (1, "", ""), "salt"), state, text, cib)
     state["files"].update(key_path="/etc/corosync/authkey", key_digest="key")
     failover = {"stranded": [], "limited": [], "is_intended": False, "move_bans": {}, "error": ""}
     state["slow"] = {
@@ -191,7 +191,7 @@ def stop_node(**fields: Any) -> Change:
 
 def break_file(state: Any) -> None:
     state["corosync"]["file"] = summarize_file("}", "")
-    state["files"] = {**state["files"], **describe_files(Node(lambda _command: (1, "", "")), state, "}", None)}
+    state["files"] = {**state["files"], **describe_files(Inspector(lambda _command: (1, "", "")), state, "}", None)}
 
 
 def add_failure(state: Any) -> None:

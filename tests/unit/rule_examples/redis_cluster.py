@@ -9,7 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.systems.redis_cluster.config.parser import FileError
 from module_utils.systems.redis_cluster.read.resp import Unreachable
 from redis_servers import NODES, Servers
@@ -37,7 +37,9 @@ def build_four_masters() -> Servers:
 
 
 def _stop_watchers(servers: Servers) -> None:
-    servers.node = Node(lambda command: (0, "Id=a\nActiveState=inactive\n" * ("-watch@" in str(command)), ""), "salt")
+    servers.node = Inspector(
+        lambda command: (0, "Id=a\nActiveState=inactive\n" * ("-watch@" in str(command)), ""), "salt"
+    )
 
 
 def _declare(nodes: str = NODES, **variables: Any) -> Example:

@@ -19,7 +19,7 @@ from module_utils.node import stored as node_files
 from module_utils.programs.stored import NewerFormatError
 from module_utils.systems.elasticsearch.config.service import Service
 from module_utils.systems.elasticsearch.read.previous import locate_previous, read_previous
-from module_utils.systems.redis_cluster.config import guard
+from module_utils.systems.redis_cluster.programs import guard
 from module_utils.systems.tomcat.config.file_set import FileSet
 from module_utils.systems.tomcat.read import drains
 from module_utils.systems.tomcat.read import state as tomcat_state

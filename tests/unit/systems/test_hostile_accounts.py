@@ -26,8 +26,8 @@ from module_utils.systems.elasticsearch.config.service import Service
 from module_utils.systems.elasticsearch.read import api, local
 from module_utils.systems.elasticsearch.read import reader as elasticsearch
 from module_utils.systems.redis_cluster.change.instance import snapshot
-from module_utils.systems.redis_cluster.config import guard
 from module_utils.systems.redis_cluster.config.parser import parse_config
+from module_utils.systems.redis_cluster.programs import guard
 from module_utils.systems.redis_cluster.read import reader as redis
 from module_utils.systems.redis_cluster.read import resp
 from module_utils.systems.redis_cluster.read.former import choose_dir
@@ -110,7 +110,7 @@ def start(root: Path, port: int, monkeypatch: pytest.MonkeyPatch) -> Iterator[St
         process.wait()
 
 
-def read_redis_members(node: checkup_node.Node) -> list[Any]:
+def read_redis_members(node: checkup_node.Inspector) -> list[Any]:
     return [member for state in redis.find_states(node) for member in redis.list_members(state)]
 
 
@@ -118,7 +118,7 @@ def test_a_fake_redis_gets_no_password_from_a_closed_directory(root: Path, start
     (root / "closed").mkdir(mode=0o700)
     (root / "closed/redis.conf").write_text("requirepass horse\n")
     home = start("redis", f"{root}/closed/redis.conf")
-    node = checkup_node.Node(run)
+    node = checkup_node.Inspector(run)
     members = read_redis_members(node)
     assert "horse" not in (home / "log").read_text()
     assert members == []
@@ -129,14 +129,14 @@ def test_a_fake_redis_neither_replaces_nor_joins_a_member(start: Start, port: in
     nodes = f"a 127.0.0.1:{port} myself,master - 0 0 1 connected 0-9\nb 192.0.2.1:1 master - 0 0 2 connected\n"
     for uid in (0, USER.pw_uid):
         (start("redis", uid=uid) / "nodes").write_text(nodes)
-    assert [len(group) for group in _group_by_keys(read_redis_members(checkup_node.Node(run)))] == [1, 1]
+    assert [len(group) for group in _group_by_keys(read_redis_members(checkup_node.Inspector(run)))] == [1, 1]
 
 
 def test_a_member_of_another_user_joins_if_the_cluster_has_a_link_to_it(start: Start, port: int) -> None:
     lines = [f"{number} 127.0.0.{number}:{port} {{}}master - 0 0 1 connected\n" for number in (1, 2)]
     (start("redis") / "nodes").write_text("".join(lines).format("myself,", ""))
     (start("redis", uid=0) / "nodes").write_text("".join(lines).format("", "myself,"))
-    assert [len(group) for group in _group_by_keys(read_redis_members(checkup_node.Node(run)))] == [2]
+    assert [len(group) for group in _group_by_keys(read_redis_members(checkup_node.Inspector(run)))] == [2]
 
 
 def test_a_user_at_the_port_of_a_stopped_redis_gets_no_password(start: Start, port: int) -> None:
@@ -195,7 +195,7 @@ def test_the_keystore_tool_runs_as_the_account(root: Path) -> None:
     home = make_home(root, "home")
     write_marking_program(home / "bin/elasticsearch-keystore", home / "mark")
     (home / keystore.FILE).touch()
-    node = local.Node(run, service=Service(service_user="daemon", service_group="daemon"))
+    node = local.LocalNode(run, service=Service(service_user="daemon", service_group="daemon"))
     node.unit = {"Environment": f"ES_HOME={home} ES_PATH_CONF={home}"}
     keystore.find_changed_secrets(node, {"a": "b"})
     assert (home / "mark").read_text() == f"{USER.pw_uid}\n"
@@ -214,7 +214,7 @@ def test_a_link_in_the_configuration_does_not_open_a_directory_of_root(root: Pat
 @pytest.mark.parametrize("named", ["elasticsearch", "daemon"])
 def test_only_a_named_account_gets_the_password_of_elasticsearch(start: Start, named: str) -> None:
     home = start("java")
-    node = local.locate_node(local.Node(run, "elastic", "horse", Service(service_user=named)))
+    node = local.locate_node(local.LocalNode(run, "elastic", "horse", Service(service_user=named)))
     with pytest.raises((api.ApiError, api.Unreachable)):
         node.client.get("/")
     assert ("Authorization" in (home / "log").read_text()) == (named == "daemon")
@@ -223,7 +223,7 @@ def test_only_a_named_account_gets_the_password_of_elasticsearch(start: Start, n
 def test_a_fake_elasticsearch_is_not_taken_for_the_node(start: Start) -> None:
     start("java")
     real = start("java", uid=0)
-    assert local.locate_node(local.Node(run)).home == str(real)
+    assert local.locate_node(local.LocalNode(run)).home == str(real)
 
 
 def test_a_pipe_of_one_elasticsearch_does_not_hide_another(start: Start) -> None:
@@ -231,7 +231,7 @@ def test_a_pipe_of_one_elasticsearch_does_not_hide_another(start: Start) -> None
     file.unlink()
     os.mkfifo(file)
     real = start("java")
-    (state,) = elasticsearch.find_states(checkup_node.Node(run))
+    (state,) = elasticsearch.find_states(checkup_node.Inspector(run))
     assert state["files"]["places"][""].startswith(str(real))
 
 

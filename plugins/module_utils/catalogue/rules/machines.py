@@ -55,8 +55,35 @@ def _check_physical_machine(facts: AnyFacts) -> Iterator[Outcome]:
             yield NotChecked(reason, is_usual=True)
 
 
+ONE_MACHINE: Rule[Any, Any] = Rule(
+    "one-machine",
+    "medium",
+    "failover",
+    needs=["machine"],
+    check=_check_physical_machine,
+    title="Members are on one machine",
+    consequence="One power supply ends them together",
+    remedy="Move them apart. For virtual machines, add an anti-affinity rule",
+    source="github.com/Azure/aksArc/issues/281",
+)
+
+
 def _check_updates(facts: AnyFacts) -> Iterator[Finding]:
     return find_equal_update_times({host: facts.machines[host]["update_time"] for host in facts.hosts})
+
+
+SIMULTANEOUS_UPDATES: Rule[Any, Any] = Rule(
+    "simultaneous-updates",
+    "medium",
+    "upkeep",
+    needs=["machine"],
+    check=_check_updates,
+    title="Members install updates in the same hour",
+    consequence="They may all restart together",
+    remedy=_STAGGER_UPDATES.text,
+    advises=[_STAGGER_UPDATES],
+    source="github.com/mvo5/unattended-upgrades/issues/283",
+)
 
 
 def _check_names(facts: AnyFacts) -> Iterator[Finding]:
@@ -79,6 +106,19 @@ def _check_names(facts: AnyFacts) -> Iterator[Finding]:
                 yield Finding(member.host, text, location, peer, command=f"getent ahosts {peer}", may_come=True)
 
 
+_NAME_RESOLVES_WRONG: Rule[Any, Any] = Rule(
+    "name-resolves-wrong",
+    "high",
+    "failover",
+    needs=["files", "machine"],
+    check=_check_names,
+    title="The name of a member leads to a wrong address",
+    consequence="After its next start, the node listens or connects at that address, and stays alone",
+    remedy="Correct /etc/hosts or DNS. A member's name must not lead to 127.x",
+    source="github.com/corosync/corosync/issues/162",
+)
+
+
 def _check_clocks(facts: AnyFacts) -> Iterator[Finding]:
     """Each host is ahead of the controller by at most its first number, and at least its second."""
     if not facts.hosts:
@@ -88,6 +128,19 @@ def _check_clocks(facts: AnyFacts) -> Iterator[Finding]:
     if least - most > _CLOCK_TOLERANCE_S:
         text = f"its clock is at least {least - most:.0f} s ahead of that of {slowest}"
         yield Finding(fastest, text, command="timedatectl")
+
+
+_CLOCKS_DIFFER: Rule[Any, Any] = Rule(
+    "clocks-differ",
+    "medium",
+    "upkeep",
+    needs=["machine"],
+    check=_check_clocks,
+    title="The clocks of members differ",
+    consequence="Sessions and keys expire at the wrong time, and the logs do not line up",
+    remedy="Give all members one time source",
+    source="Tomcat: Clustering How-To",
+)
 
 
 def _check_firewalls(facts: AnyFacts) -> Iterator[Outcome]:
@@ -103,6 +156,20 @@ def _check_firewalls(facts: AnyFacts) -> Iterator[Outcome]:
                 yield replace(finding, may_stop_clients=port.startswith("tcp/") and not closed["is_at_boot"])
             elif port in machine["unknown_ports"]:
                 yield NotChecked(f"the firewall decides on {port} by sources or sets", member.host, is_usual=True)
+
+
+_FIREWALL_CLOSED: Rule[Any, Any] = Rule(
+    "firewall-closed",
+    "high",
+    "failover",
+    needs=["files", "machine"],
+    check=_check_firewalls,
+    title="A firewall keeps the other members out",
+    consequence="Members do not hear each other. Then two serve at once, or none has a majority",
+    remedy=_OPEN_PORT.text,
+    advises=[_OPEN_PORT],
+    source="github.com/acassen/keepalived/issues/821",
+)
 
 
 def _check_certificates(facts: AnyFacts) -> Iterator[Outcome]:
@@ -131,6 +198,19 @@ def _check_certificates(facts: AnyFacts) -> Iterator[Outcome]:
                 )
 
 
+_CERTIFICATE_EXPIRES: Rule[Any, Any] = Rule(
+    "certificate-expires",
+    "high",
+    "service",
+    needs=["files", "runtime", "machine"],
+    check=_check_certificates,
+    title="A certificate has expired, or expires soon",
+    consequence="Then no node or client can open a new connection",
+    remedy="Renew it",
+    source="RFC 5280, 4.1.2.5",
+)
+
+
 def _check_mtus(facts: AnyFacts) -> Iterator[Finding]:
     values = [
         (
@@ -147,104 +227,44 @@ def _check_mtus(facts: AnyFacts) -> Iterator[Finding]:
         yield Finding("", f"the MTU in {network} differs", subject=network, values=unique)
 
 
+_MTUS_DIFFER: Rule[Any, Any] = Rule(
+    "mtus-differ",
+    "medium",
+    "upkeep",
+    needs=["machine"],
+    check=_check_mtus,
+    title="The MTU differs within a subnet",
+    consequence="Small packets pass, and large ones are lost",
+    remedy="Give all interfaces in the subnet the same MTU",
+    source="github.com/cloudera-ps/prereq-checks/issues/96",
+)
+
+
 def _check_clones(facts: AnyFacts) -> Iterator[Finding]:
     for hosts, _id in list_equal((host, facts.machines[host]["machine_id"]) for host in facts.hosts):
         yield Finding("", f"{', '.join(hosts)} have the same id", "/etc/machine-id")
 
 
-ONE_MACHINE: Rule[Any, Any] = Rule(
-    "one-machine",
-    "medium",
-    "failover",
-    needs=["machine"],
-    check=_check_physical_machine,
-    title="Members are on one machine",
-    consequence="One power supply ends them together",
-    remedy="Move them apart. For virtual machines, add an anti-affinity rule",
-    source="github.com/Azure/aksArc/issues/281",
-)
-
-SIMULTANEOUS_UPDATES: Rule[Any, Any] = Rule(
-    "simultaneous-updates",
+_CLONED_MACHINE: Rule[Any, Any] = Rule(
+    "cloned-machine",
     "medium",
     "upkeep",
     needs=["machine"],
-    check=_check_updates,
-    title="Members install updates in the same hour",
-    consequence="They may all restart together",
-    remedy=_STAGGER_UPDATES.text,
-    advises=[_STAGGER_UPDATES],
-    source="github.com/mvo5/unattended-upgrades/issues/283",
+    check=_check_clones,
+    title="Members have the same machine id",
+    consequence="DHCP may give them the same address",
+    remedy="On each clone, empty /etc/machine-id, and reboot",
+    source="machine-id(5)",
 )
+
 
 RULES: Sequence[Rule[Any, Any]] = (
     ONE_MACHINE,
     SIMULTANEOUS_UPDATES,
-    Rule(
-        "name-resolves-wrong",
-        "high",
-        "failover",
-        needs=["files", "machine"],
-        check=_check_names,
-        title="The name of a member leads to a wrong address",
-        consequence="After its next start, the node listens or connects at that address, and stays alone",
-        remedy="Correct /etc/hosts or DNS. A member's name must not lead to 127.x",
-        source="github.com/corosync/corosync/issues/162",
-    ),
-    Rule(
-        "clocks-differ",
-        "medium",
-        "upkeep",
-        needs=["machine"],
-        check=_check_clocks,
-        title="The clocks of members differ",
-        consequence="Sessions and keys expire at the wrong time, and the logs do not line up",
-        remedy="Give all members one time source",
-        source="Tomcat: Clustering How-To",
-    ),
-    Rule(
-        "firewall-closed",
-        "high",
-        "failover",
-        needs=["files", "machine"],
-        check=_check_firewalls,
-        title="A firewall keeps the other members out",
-        consequence="Members do not hear each other. Then two serve at once, or none has a majority",
-        remedy=_OPEN_PORT.text,
-        advises=[_OPEN_PORT],
-        source="github.com/acassen/keepalived/issues/821",
-    ),
-    Rule(
-        "certificate-expires",
-        "high",
-        "service",
-        needs=["files", "runtime", "machine"],
-        check=_check_certificates,
-        title="A certificate has expired, or expires soon",
-        consequence="Then no node or client can open a new connection",
-        remedy="Renew it",
-        source="RFC 5280, 4.1.2.5",
-    ),
-    Rule(
-        "mtus-differ",
-        "medium",
-        "upkeep",
-        needs=["machine"],
-        check=_check_mtus,
-        title="The MTU differs within a subnet",
-        consequence="Small packets pass, and large ones are lost",
-        remedy="Give all interfaces in the subnet the same MTU",
-        source="github.com/cloudera-ps/prereq-checks/issues/96",
-    ),
-    Rule(
-        "cloned-machine",
-        "medium",
-        "upkeep",
-        needs=["machine"],
-        check=_check_clones,
-        title="Members have the same machine id",
-        consequence="DHCP may give them the same address",
-        remedy="On each clone, empty /etc/machine-id, and reboot",
-        source="machine-id(5)",
-    ),
+    _NAME_RESOLVES_WRONG,
+    _CLOCKS_DIFFER,
+    _FIREWALL_CLOSED,
+    _CERTIFICATE_EXPIRES,
+    _MTUS_DIFFER,
+    _CLONED_MACHINE,
 )

@@ -40,6 +40,20 @@ def check_stopped(facts: AnyFacts) -> Iterator[Finding]:
         )
 
 
+MEMBER_STOPPED: Rule[Any, Any] = Rule(
+    "member-stopped",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=check_stopped,
+    title="A member does not run",
+    consequence="It cannot take over, and its vote is missing",
+    remedy="Read its log, and start it. If it is no longer needed, remove its configuration",
+    source="systemctl(1)",
+    is_transient=True,
+)
+
+
 def check_unknown_peers(facts: AnyFacts) -> Iterator[Finding]:
     """Yield the members that a node names, and that were not read."""
     reported = set()
@@ -51,10 +65,36 @@ def check_unknown_peers(facts: AnyFacts) -> Iterator[Finding]:
                 yield Finding(member.host, text, location, peer, member.instance, is_intended=bool(facts.absent))
 
 
+_MEMBER_UNKNOWN: Rule[Any, Any] = Rule(
+    MEMBER_UNKNOWN,
+    "medium",
+    "failover",
+    needs=["files", "runtime", "machine"],
+    check=check_unknown_peers,
+    title="The nodes name a member that was not read",
+    consequence="If it is gone, the cluster has less reserve than it seems. If it exists, its faults are not known",
+    remedy="Add the host to the inventory, or remove it from the configuration",
+    source="the configuration of the members",
+)
+
+
 def _check_drained(facts: AnyFacts) -> Iterator[Finding]:
     for host in dict.fromkeys(member.host for member in facts.members if member.is_drained):
         remedy = f"To end that, run steadfast.ha.{facts.system}_undrain -e ha_node={host}"
         yield Finding(host, "it is drained, and cannot take over", subject=host, is_intended=True, remedy=remedy)
+
+
+MEMBER_DRAINED: Rule[Any, Any] = Rule(
+    "member-drained",
+    "medium",
+    "failover",
+    needs=["runtime"],
+    check=_check_drained,
+    title="A member is drained",
+    consequence="It does not take over",
+    remedy="Run the playbook SYSTEM_undrain",
+    source="docs/systems/day-two.md",
+)
 
 
 def _check_shared(facts: AnyFacts) -> Iterator[Finding]:
@@ -71,6 +111,19 @@ def _check_shared(facts: AnyFacts) -> Iterator[Finding]:
         yield Finding("", f"{name} differs", subject=name, values=shown, level=level, refusal=settings[name][0].refusal)
 
 
+_MEMBERS_DIFFER: Rule[Any, Any] = Rule(
+    "members-differ",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_shared,
+    title="Files or settings differ between members",
+    consequence="After a failover or a restart, other settings apply, or the member cannot join",
+    remedy="Make them equal",
+    source="Trento check BA215C",
+)
+
+
 def _check_versions(facts: AnyFacts) -> Iterator[Outcome]:
     values = [
         (member.program or facts.system, Value(member=member.label, value=member.version, location=""))
@@ -81,6 +134,19 @@ def _check_versions(facts: AnyFacts) -> Iterator[Outcome]:
         yield Finding("", f"the version of {program} differs", subject=program, values=entries)
     if unknown := [member.label for member in facts.running if not member.version]:
         yield NotChecked(f"the version on {', '.join(unknown)} is not known", is_usual=True)
+
+
+_VERSIONS_DIFFER: Rule[Any, Any] = Rule(
+    "versions-differ",
+    "medium",
+    "failover",
+    needs=["files", "runtime"],
+    check=_check_versions,
+    title="Members run different versions",
+    consequence="The older one may be unable to take over data or settings",
+    remedy="Finish the upgrade",
+    source="github.com/elastic/elasticsearch/issues/10951",
+)
 
 
 def _check_boot(facts: AnyFacts) -> Iterator[Finding]:
@@ -94,10 +160,37 @@ def _check_boot(facts: AnyFacts) -> Iterator[Finding]:
                 yield Finding(member.host, f"{unit} is not enabled", "", unit, member.instance, command=command)
 
 
+_NO_START_AT_BOOT: Rule[Any, Any] = Rule(
+    "no-start-at-boot",
+    "medium",
+    "upkeep",
+    needs=["runtime", "machine"],
+    check=_check_boot,
+    title="A member does not start at boot",
+    consequence="After a reboot or a power cut it is missing",
+    remedy="Let a unit start it at boot, or start it yourself after each boot",
+    source="Pacemaker: Clusters from Scratch",
+)
+
+
 def _check_changed_files(facts: AnyFacts) -> Iterator[Finding]:
     for member in facts.running:
         for path in facts.machines[member.host]["changed_files"].get(str(member.pid), ()):
             yield Finding(member.host, "it was changed after the process had read it", path, path, member.instance)
+
+
+_RESTART_PENDING: Rule[Any, Any] = Rule(
+    "restart-pending",
+    "medium",
+    "upkeep",
+    needs=["files", "runtime", "machine"],
+    check=_check_changed_files,
+    title="A process is older than its files",
+    consequence="The next restart is the first test of these files",
+    remedy="Check the change. Then reload or restart the members, one at a time. "
+    "After an update, run steadfast.ha.maintain -e maintain_reboot=yes",
+    source="proc(5)",
+)
 
 
 def _check_start_programs(facts: AnyFacts) -> Iterator[Outcome]:
@@ -109,39 +202,6 @@ def _check_start_programs(facts: AnyFacts) -> Iterator[Outcome]:
             for path in programs["damaged"]:
                 text = f"it is damaged or missing, so {unit} cannot start again"
                 yield Finding(member.host, text, path, path, member.instance)
-
-
-def _check_declared(facts: AnyFacts) -> Iterator[Finding]:
-    for host, names in facts.missing.items():
-        if names:
-            text = f"declared, but not in use: {', '.join(names)}"
-            yield Finding(host, text, remedy=f"Run steadfast.ha.{facts.system}")
-
-
-MEMBER_STOPPED: Rule[Any, Any] = Rule(
-    "member-stopped",
-    "high",
-    "failover",
-    needs=["runtime"],
-    check=check_stopped,
-    title="A member does not run",
-    consequence="It cannot take over, and its vote is missing",
-    remedy="Read its log, and start it. If it is no longer needed, remove its configuration",
-    source="systemctl(1)",
-    is_transient=True,
-)
-
-MEMBER_DRAINED: Rule[Any, Any] = Rule(
-    "member-drained",
-    "medium",
-    "failover",
-    needs=["runtime"],
-    check=_check_drained,
-    title="A member is drained",
-    consequence="It does not take over",
-    remedy="Run the playbook SYSTEM_undrain",
-    source="docs/systems/day-two.md",
-)
 
 
 START_PROGRAM_DAMAGED: Rule[Any, Any] = Rule(
@@ -156,6 +216,14 @@ START_PROGRAM_DAMAGED: Rule[Any, Any] = Rule(
     source="systemd.service(5)",
 )
 
+
+def _check_declared(facts: AnyFacts) -> Iterator[Finding]:
+    for host, names in facts.missing.items():
+        if names:
+            text = f"declared, but not in use: {', '.join(names)}"
+            yield Finding(host, text, remedy=f"Run steadfast.ha.{facts.system}")
+
+
 #: for systems with ``System.list_missing``
 DECLARED_NOT_IN_USE: Rule[Any, Any] = Rule(
     "declared-not-in-use",
@@ -169,66 +237,16 @@ DECLARED_NOT_IN_USE: Rule[Any, Any] = Rule(
     source="the inventory",
 )
 
+
 RULES: Sequence[Rule[Any, Any]] = (
     MEMBER_STOPPED,
     MEMBER_DRAINED,
     CONFIG_INVALID,
-    Rule(
-        MEMBER_UNKNOWN,
-        "medium",
-        "failover",
-        needs=["files", "runtime", "machine"],
-        check=check_unknown_peers,
-        title="The nodes name a member that was not read",
-        consequence="If it is gone, the cluster has less reserve than it seems. If it exists, its faults are not known",
-        remedy="Add the host to the inventory, or remove it from the configuration",
-        source="the configuration of the members",
-    ),
-    Rule(
-        "members-differ",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_shared,
-        title="Files or settings differ between members",
-        consequence="After a failover or a restart, other settings apply, or the member cannot join",
-        remedy="Make them equal",
-        source="Trento check BA215C",
-    ),
-    Rule(
-        "versions-differ",
-        "medium",
-        "failover",
-        needs=["files", "runtime"],
-        check=_check_versions,
-        title="Members run different versions",
-        consequence="The older one may be unable to take over data or settings",
-        remedy="Finish the upgrade",
-        source="github.com/elastic/elasticsearch/issues/10951",
-    ),
-    Rule(
-        "no-start-at-boot",
-        "medium",
-        "upkeep",
-        needs=["runtime", "machine"],
-        check=_check_boot,
-        title="A member does not start at boot",
-        consequence="After a reboot or a power cut it is missing",
-        remedy="Let a unit start it at boot, or start it yourself after each boot",
-        source="Pacemaker: Clusters from Scratch",
-    ),
+    _MEMBER_UNKNOWN,
+    _MEMBERS_DIFFER,
+    _VERSIONS_DIFFER,
+    _NO_START_AT_BOOT,
     START_PROGRAM_DAMAGED,
     START_PROGRAM_UNSAFE,
-    Rule(
-        "restart-pending",
-        "medium",
-        "upkeep",
-        needs=["files", "runtime", "machine"],
-        check=_check_changed_files,
-        title="A process is older than its files",
-        consequence="The next restart is the first test of these files",
-        remedy="Check the change. Then reload or restart the members, one at a time. "
-        "After an update, run steadfast.ha.maintain -e maintain_reboot=yes",
-        source="proc(5)",
-    ),
+    _RESTART_PENDING,
 )

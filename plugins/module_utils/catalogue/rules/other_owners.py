@@ -23,6 +23,19 @@ def _check_hosts_file(facts: AnyFacts) -> Iterator[Finding]:
             yield describe_lost_names(host, names)
 
 
+HOSTS_FILE_REWRITTEN: Rule[Any, Any] = Rule(
+    "hosts-file-rewritten",
+    "medium",
+    "upkeep",
+    needs=["files", "machine"],
+    check=_check_hosts_file,
+    title="cloud-init writes /etc/hosts again at each boot",
+    consequence="After a boot, the node finds the other members only if DNS has their names",
+    remedy="Remove the line update_etc_hosts from /etc/cloud/cloud.cfg",
+    source="github.com/ceph/ceph-build/issues/502",
+)
+
+
 def _select_own(facts: AnyFacts, host: str, units: Iterable[str]) -> list[str]:
     """Return the units without those that belong only to another cluster of the host."""
     by_pid = facts.machines[host]["units_by_pid"]
@@ -35,6 +48,20 @@ def _check_needrestart(facts: AnyFacts) -> Iterator[Finding]:
     for host in facts.hosts:
         if units := _select_own(facts, host, facts.machines[host]["needrestart_units"]):
             yield Finding(host, f"after an update of a library it restarts {', '.join(units)}", "/etc/needrestart")
+
+
+_RESTARTED_BY_NEEDRESTART: Rule[Any, Any] = Rule(
+    "restarted-by-needrestart",
+    "medium",
+    "upkeep",
+    needs=["files", "runtime", "machine"],
+    check=_check_needrestart,
+    title="needrestart restarts a member without asking its cluster",
+    consequence="Services move, and an update on all nodes stops them all",
+    remedy="Run the role, which exempts the units of its variables. For another unit NAME, write "
+    "'$nrconf{override_rc}{qr(^NAME)} = 0;' into /etc/needrestart/conf.d/cluster.conf",
+    source="Ubuntu 24.04: release notes",
+)
 
 
 def _check_packages(facts: AnyFacts) -> Iterator[Finding]:
@@ -55,41 +82,21 @@ def _advise_exclusion(packages: Sequence[str]) -> str:
     )
 
 
-HOSTS_FILE_REWRITTEN: Rule[Any, Any] = Rule(
-    "hosts-file-rewritten",
+_RESTARTED_BY_UPDATES: Rule[Any, Any] = Rule(
+    "restarted-by-updates",
     "medium",
     "upkeep",
-    needs=["files", "machine"],
-    check=_check_hosts_file,
-    title="cloud-init writes /etc/hosts again at each boot",
-    consequence="After a boot, the node finds the other members only if DNS has their names",
-    remedy="Remove the line update_etc_hosts from /etc/cloud/cloud.cfg",
-    source="github.com/ceph/ceph-build/issues/502",
+    needs=["files", "runtime", "machine"],
+    check=_check_packages,
+    title="Automatic updates restart a member without asking its cluster",
+    consequence="Services move at a time that you have not chosen",
+    remedy=_advise_exclusion(["NAME"]),
+    source="dh_installsystemd(1), and the spec file of keepalived in EL 9",
 )
+
 
 RULES: Sequence[Rule[Any, Any]] = (
     HOSTS_FILE_REWRITTEN,
-    Rule(
-        "restarted-by-needrestart",
-        "medium",
-        "upkeep",
-        needs=["files", "runtime", "machine"],
-        check=_check_needrestart,
-        title="needrestart restarts a member without asking its cluster",
-        consequence="Services move, and an update on all nodes stops them all",
-        remedy="Run the role, which exempts the units of its variables. For another unit NAME, write "
-        "'$nrconf{override_rc}{qr(^NAME)} = 0;' into /etc/needrestart/conf.d/cluster.conf",
-        source="Ubuntu 24.04: release notes",
-    ),
-    Rule(
-        "restarted-by-updates",
-        "medium",
-        "upkeep",
-        needs=["files", "runtime", "machine"],
-        check=_check_packages,
-        title="Automatic updates restart a member without asking its cluster",
-        consequence="Services move at a time that you have not chosen",
-        remedy=_advise_exclusion(["NAME"]),
-        source="dh_installsystemd(1), and the spec file of keepalived in EL 9",
-    ),
+    _RESTARTED_BY_NEEDRESTART,
+    _RESTARTED_BY_UPDATES,
 )

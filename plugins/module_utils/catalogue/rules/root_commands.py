@@ -55,6 +55,19 @@ def _check_units(facts: Facts[Any, Any]) -> Iterator[Finding]:
                 yield Finding(member.host, text, f"systemctl cat {unit}", unit, member.instance)
 
 
+START_PROGRAM_UNSAFE: Rule[Any, Any] = Rule(
+    "start-program-unsafe",
+    "high",
+    "access",
+    needs=["runtime"],
+    check=_check_units,
+    title="Another user can change a program that a unit runs as root",
+    consequence="That user can become root at the next start or stop",
+    remedy=f"Use {_COPY}",
+    source="SECURITY.md",
+)
+
+
 ROOT_COMMAND_UNSAFE: Rule[Any, Any] = Rule(
     "root-command-unsafe",
     "high",
@@ -66,16 +79,4 @@ ROOT_COMMAND_UNSAFE: Rule[Any, Any] = Rule(
     remedy=f"Use {_COPY}",
     source="SECURITY.md",
     refusal="always",
-)
-
-START_PROGRAM_UNSAFE: Rule[Any, Any] = Rule(
-    "start-program-unsafe",
-    "high",
-    "access",
-    needs=["runtime"],
-    check=_check_units,
-    title="Another user can change a program that a unit runs as root",
-    consequence="That user can become root at the next start or stop",
-    remedy=f"Use {_COPY}",
-    source="SECURITY.md",
 )

@@ -79,6 +79,19 @@ def _check_config_tests(facts: AnyFacts) -> Iterator[Outcome]:
             )
 
 
+SERVICE_CONFIG: Rule[Any, Any] = Rule(
+    "service-config-invalid",
+    "high",
+    "failover",
+    needs=["runtime", "machine"],
+    check=_check_config_tests,
+    title="A service would not start with its files",
+    consequence="A takeover or a restart fails",
+    remedy="Correct its configuration there",
+    source="the program's own test",
+)
+
+
 def _check_free_ports(facts: AnyFacts) -> Iterator[Finding]:
     for holder in facts.running:
         standbys = [member.host for member in facts.running if member.host != holder.host]
@@ -100,24 +113,6 @@ def _check_free_ports(facts: AnyFacts) -> Iterator[Finding]:
                     )
 
 
-def _is_blocked_by(needed: Listener, other: Listener) -> bool:
-    is_other_program = bool(other["owners"]) and set(other["owners"]).isdisjoint(needed["owners"])
-    is_same_address = is_listening_at(other, needed["address"]) or is_listening_at(needed, other["address"])
-    return is_other_program and is_same_address and (needed["protocol"], needed["port"]) == ("tcp", other["port"])
-
-
-SERVICE_CONFIG: Rule[Any, Any] = Rule(
-    "service-config-invalid",
-    "high",
-    "failover",
-    needs=["runtime", "machine"],
-    check=_check_config_tests,
-    title="A service would not start with its files",
-    consequence="A takeover or a restart fails",
-    remedy="Correct its configuration there",
-    source="the program's own test",
-)
-
 #: for the systems that start a service in a takeover
 SERVICE_PORT: Rule[Any, Any] = Rule(
     "service-port-taken",
@@ -130,3 +125,9 @@ SERVICE_PORT: Rule[Any, Any] = Rule(
     remedy="Stop that program, or give it another port",
     source="bind(2)",
 )
+
+
+def _is_blocked_by(needed: Listener, other: Listener) -> bool:
+    is_other_program = bool(other["owners"]) and set(other["owners"]).isdisjoint(needed["owners"])
+    is_same_address = is_listening_at(other, needed["address"]) or is_listening_at(needed, other["address"])
+    return is_other_program and is_same_address and (needed["protocol"], needed["port"]) == ("tcp", other["port"])

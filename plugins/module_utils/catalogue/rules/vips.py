@@ -36,6 +36,20 @@ def _check_holders(facts: AnyFacts) -> Iterator[Outcome]:
             yield Finding("", f"no member has {vip}", subject=vip, remedy="Read the logs of the members")
 
 
+VIP_HOLDERS: Rule[Any, Any] = Rule(
+    "vip-not-on-one-host",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_holders,
+    title="A VIP is on two hosts, or on none",
+    consequence="Some clients reach the wrong host, or none is served",
+    remedy="Check that the members hear each other: their cables, their firewalls and their configuration",
+    source="github.com/acassen/keepalived/issues/2649",
+    is_transient=True,
+)
+
+
 def _check_standby(facts: AnyFacts) -> Iterator[Outcome]:
     able = list(dict.fromkeys(member.host for member in facts.members if member.can_serve))
     if len(able) != 1:
@@ -55,6 +69,20 @@ def _check_standby(facts: AnyFacts) -> Iterator[Outcome]:
     )
 
 
+NO_STANDBY: Rule[Any, Any] = Rule(
+    "no-standby",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_standby,
+    title="Only one member can serve",
+    consequence="Its loss ends the service",
+    remedy="Bring another member back",
+    source="the running members",
+    is_transient=True,
+)
+
+
 def _check_real_servers(facts: AnyFacts) -> Iterator[Finding]:
     vips = [vip for vip in _list_vips(facts) if "." in vip]
     for host, machine in facts.machines.items():
@@ -64,6 +92,19 @@ def _check_real_servers(facts: AnyFacts) -> Iterator[Finding]:
         if hidden and settings == {"0"}:
             command = "sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2"
             yield Finding(host, f"it has {hidden[0]} on lo, and arp_ignore is 0", subject=hidden[0], command=command)
+
+
+REAL_SERVER_ARP: Rule[Any, Any] = Rule(
+    "real-server-answers-arp",
+    "high",
+    "service",
+    needs=["files", "machine"],
+    check=_check_real_servers,
+    title="A real server answers ARP for the VIP",
+    consequence="Clients bypass the balancer",
+    remedy="Set net.ipv4.conf.all.arp_ignore=1 and arp_announce=2 there, also in /etc/sysctl.d",
+    source="the kernel's ip-sysctl.rst",
+)
 
 
 def _check_secondaries(facts: AnyFacts) -> Iterator[Finding]:
@@ -87,44 +128,6 @@ def _check_secondaries(facts: AnyFacts) -> Iterator[Finding]:
                 yield Finding(member.host, f"{', '.join(names)} are alone in {network}", "", network, command=command)
 
 
-VIP_HOLDERS: Rule[Any, Any] = Rule(
-    "vip-not-on-one-host",
-    "high",
-    "service",
-    needs=["runtime"],
-    check=_check_holders,
-    title="A VIP is on two hosts, or on none",
-    consequence="Some clients reach the wrong host, or none is served",
-    remedy="Check that the members hear each other: their cables, their firewalls and their configuration",
-    source="github.com/acassen/keepalived/issues/2649",
-    is_transient=True,
-)
-
-NO_STANDBY: Rule[Any, Any] = Rule(
-    "no-standby",
-    "high",
-    "failover",
-    needs=["runtime"],
-    check=_check_standby,
-    title="Only one member can serve",
-    consequence="Its loss ends the service",
-    remedy="Bring another member back",
-    source="the running members",
-    is_transient=True,
-)
-
-REAL_SERVER_ARP: Rule[Any, Any] = Rule(
-    "real-server-answers-arp",
-    "high",
-    "service",
-    needs=["files", "machine"],
-    check=_check_real_servers,
-    title="A real server answers ARP for the VIP",
-    consequence="Clients bypass the balancer",
-    remedy="Set net.ipv4.conf.all.arp_ignore=1 and arp_announce=2 there, also in /etc/sysctl.d",
-    source="the kernel's ip-sysctl.rst",
-)
-
 VIPS_LEAVE_TOGETHER: Rule[Any, Any] = Rule(
     "vips-leave-together",
     "high",
@@ -136,5 +139,6 @@ VIPS_LEAVE_TOGETHER: Rule[Any, Any] = Rule(
     remedy="Set net.ipv4.conf.all.promote_secondaries=1 in /etc/sysctl.d, or write the VIPs with /32",
     source="github.com/acassen/keepalived/issues/442",
 )
+
 
 RULES: Sequence[Rule[Any, Any]] = (VIP_HOLDERS, NO_STANDBY, REAL_SERVER_ARP, VIPS_LEAVE_TOGETHER)

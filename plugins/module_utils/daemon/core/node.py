@@ -53,7 +53,7 @@ from .steady_state import SteadyState, is_at_rest
 from .timeouts import handle_timeouts, report_peer_status
 
 
-class Node:
+class CoreNode:
     """The decision logic of one node.
 
     ``leftover_keys``: groups whose addresses are already on this machine. ``memory``: the last result of

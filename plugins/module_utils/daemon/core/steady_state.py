@@ -3,7 +3,7 @@
 """A shortcut for the usual case: nothing happens, and all nodes repeat their status.
 
 Then a keepalive needs no decision, and a peer's status only moves its deadline. The shortcut gives the same effects as
-the full path of :class:`~.node.Node`; a simulation compares them. Any other event ends it.
+the full path of :class:`~.node.CoreNode`; a simulation compares them. Any other event ends it.
 """
 
 from __future__ import annotations

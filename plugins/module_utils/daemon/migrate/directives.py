@@ -10,7 +10,7 @@ from .conversion import Verdict
 
 
 @dataclass(frozen=True)
-class Rule:
+class DirectiveRule:
     """How a directive is converted, whatever its value."""
 
     verdict: Verdict
@@ -18,16 +18,16 @@ class Rule:
     needs_action: bool = False
 
 
-def _keep(reason: str) -> Rule:
-    return Rule(Verdict.KEPT, reason)
+def _keep(reason: str) -> DirectiveRule:
+    return DirectiveRule(Verdict.KEPT, reason)
 
 
-def _map(reason: str) -> Rule:
-    return Rule(Verdict.MAPPED, reason)
+def _map(reason: str) -> DirectiveRule:
+    return DirectiveRule(Verdict.MAPPED, reason)
 
 
-def _drop(reason: str, *, needs_action: bool = False) -> Rule:
-    return Rule(Verdict.DROPPED, reason, needs_action)
+def _drop(reason: str, *, needs_action: bool = False) -> DirectiveRule:
+    return DirectiveRule(Verdict.DROPPED, reason, needs_action)
 
 
 _JOURNAL = "corosync and pacemaker log to the journal"
@@ -37,7 +37,7 @@ _FENCE = "becomes a fence device, whose parameters have other names: declare it 
 _IPV6 = "links follow from pacemaker_addresses: add the IPv6 addresses there"
 _CRM = "was about the resource manager inside heartbeat, which pacemaker is today"
 
-RULES: dict[str, Rule] = {
+RULES: dict[str, DirectiveRule] = {
     "node": _keep("a member: a host of the inventory group, whose name in the cluster is what `uname -n` says"),
     "deadtime": _map("becomes pacemaker_totem.token, so that a dead node is noticed within that time"),
     "keepalive": _drop("corosync passes its token on as fast as the network lets it"),

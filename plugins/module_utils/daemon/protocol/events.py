@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Events: the inputs of the core. Each is a frozen value that is passed to ``Node.handle(event, now)``.
+"""Events: the inputs of the core. Each is a frozen value that is passed to ``CoreNode.handle(event, now)``.
 
 ``now`` is an integer of nanoseconds on a monotonic clock (the virtual one in the simulator).
 """

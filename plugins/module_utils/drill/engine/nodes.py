@@ -11,7 +11,7 @@ from ..fault.state_directory import ROOT_DIRECTORY
 from . import logs, names
 from .series import RETURNS
 from .state import Machine, Phase, Round
-from .steps import Cluster, get_unit
+from .steps import DrillCluster, get_unit
 from .types import Assess, Assessment, NodeArguments, NodeFacts, Reply, Request, StateRequest
 
 #: Nodes are read one after the other, and an address may just be moving. So a disagreement is checked again.
@@ -205,7 +205,7 @@ def finish_check(machine: Machine, assess: Assess) -> Phase:
             machine.round = Round(restore=before.restore, has_restored=True)
             return Phase.CHECK
         holders = _find_holders(machine, reading.facts, assessment)
-        machine.cluster = Cluster(reading.facts, holders, assessment.profile, assessment.profile_error)
+        machine.cluster = DrillCluster(reading.facts, holders, assessment.profile, assessment.profile_error)
     if machine.measurement:
         return Phase.JUDGE
     return Phase.END if machine.error or machine.settings.is_last_check else Phase.CLIENT

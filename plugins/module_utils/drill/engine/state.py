@@ -15,7 +15,7 @@ from ..probe.spec import ProbeOptions
 from ..profile import ModuleCall
 from ..report.arguments import FaultTime
 from .series import format_title
-from .steps import Cluster, PlannedStep
+from .steps import DrillCluster, PlannedStep
 from .types import CONTROLLER, Drill, NodeFacts, Progress, Settings
 
 
@@ -95,8 +95,8 @@ class Machine:
     clocks: dict[str, Clock] = field(default_factory=lambda: {CONTROLLER: Clock(offset_ns=0, uncertainty_ns=0)})
     about: dict[str, str] = field(default_factory=dict)
     #: the cluster when it last had no fault, and when the present drill began
-    cluster: Cluster = field(default_factory=lambda: Cluster({}, [], None))
-    cluster_before: Optional[Cluster] = None
+    cluster: DrillCluster = field(default_factory=lambda: DrillCluster({}, [], None))
+    cluster_before: Optional[DrillCluster] = None
     client: str = ""
     #: candidate -> why it is not the client
     rejected_clients: dict[str, str] = field(default_factory=dict)

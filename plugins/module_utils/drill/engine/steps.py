@@ -43,7 +43,7 @@ _FAILBACK_S = 10
 
 
 @dataclass(frozen=True)
-class Cluster:
+class DrillCluster:
     """What is known when a drill begins."""
 
     facts: Mapping[str, NodeFacts]
@@ -92,7 +92,7 @@ class PlannedStep:
 
 
 def plan_steps(
-    settings: Settings, cluster: Cluster, steps: Sequence[Step], probes: Sequence[ProbeOptions], last_target: str
+    settings: Settings, cluster: DrillCluster, steps: Sequence[Step], probes: Sequence[ProbeOptions], last_target: str
 ) -> list[PlannedStep]:
     """Return the steps of one drill. Raises DrillError if a target or a unit is not known."""
     planned: list[PlannedStep] = []
@@ -149,7 +149,7 @@ def plan_steps(
     return planned
 
 
-def find_data_risk(planned: PlannedStep, cluster: Cluster) -> str:
+def find_data_risk(planned: PlannedStep, cluster: DrillCluster) -> str:
     """Return how a step can destroy stored data, or ''."""
     if planned.fault == "disk_full":
         return "programs that cannot write may damage their files"
@@ -165,7 +165,7 @@ def find_data_risk(planned: PlannedStep, cluster: Cluster) -> str:
     return cluster.profile.data_risk if cluster.profile and planned.fault in _SPLITS else ""
 
 
-def describe_other_systems(settings: Settings, cluster: Cluster, steps: Sequence[PlannedStep]) -> list[str]:
+def describe_other_systems(settings: Settings, cluster: DrillCluster, steps: Sequence[PlannedStep]) -> list[str]:
     """Return a warning for each node that also runs other systems, if a step breaks more than one unit."""
     losses = [planned for planned in steps if planned.fault not in (*_UNIT_FAULTS, *RETURNS)]
     if not settings.system:
@@ -188,19 +188,19 @@ def describe_other_systems(settings: Settings, cluster: Cluster, steps: Sequence
     ]
 
 
-def has_local_standby(planned: PlannedStep, cluster: Cluster) -> bool:
+def has_local_standby(planned: PlannedStep, cluster: DrillCluster) -> bool:
     """Return whether a step concerns only one of the members that share the only machine."""
     profile = cluster.profile
     is_of_unit = planned.fault in _UNIT_FAULTS and profile and planned.options.get("unit") in profile.units.values()
     return bool(profile and profile.is_one_machine and (is_of_unit or planned.fault == "heal"))
 
 
-def get_unit(settings: Settings, cluster: Cluster, node: str) -> str:
+def get_unit(settings: Settings, cluster: DrillCluster, node: str) -> str:
     """Return the unit that a fault acts on, or ''."""
     return settings.service or (cluster.profile.units.get(node, "") if cluster.profile else "")
 
 
-def _choose_target(settings: Settings, cluster: Cluster, step: Step, last_target: str) -> str:
+def _choose_target(settings: Settings, cluster: DrillCluster, step: Step, last_target: str) -> str:
     target = step["target"]
     if target == "balancer" and target not in settings.nodes:
         if cluster.profile is None:
@@ -226,7 +226,7 @@ def _choose_target(settings: Settings, cluster: Cluster, step: Step, last_target
 
 
 def _fill_options(
-    settings: Settings, cluster: Cluster, step: Step, target: str, previous: Optional[PlannedStep]
+    settings: Settings, cluster: DrillCluster, step: Step, target: str, previous: Optional[PlannedStep]
 ) -> FaultOptions:
     options = step.get("options", {}).copy()
     fault = step["fault"]
@@ -330,7 +330,7 @@ def _compute_watch_s(profile: Optional[Profile], effect: Optional[Effect], bound
 
 
 def _merge_budgets(
-    settings: Settings, cluster: Cluster, step: Step, probes: Sequence[ProbeOptions], bound: Optional[Bound]
+    settings: Settings, cluster: DrillCluster, step: Step, probes: Sequence[ProbeOptions], bound: Optional[Bound]
 ) -> tuple[Budgets, bool]:
     """Return the budget of each probe, and whether ``bound`` is in one of them."""
     configured = {**settings.budgets, **step.get("budgets", {})}

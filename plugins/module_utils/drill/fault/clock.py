@@ -13,10 +13,10 @@ from collections.abc import Mapping
 
 from .model import (
     FactQuery,
+    FaultPlan,
+    FaultRefusedError,
+    FaultStep,
     Kind,
-    Plan,
-    Step,
-    ValidationError,
     build_clock_restore_step,
     build_clock_shift_step,
     build_content_check,
@@ -58,35 +58,35 @@ def _list_shift_queries(arguments: Arguments) -> Mapping[str, FactQuery]:
     return {"clock": ("clock",), "running": ("running_units", *SYNC_UNITS)}
 
 
-def plan_clock_shift(arguments: Arguments, facts: Facts) -> Plan:
+def plan_clock_shift(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Shift the clock by ``shift_ms``. Healing restores the true time."""
     shift_ms = int(arguments["shift_ms"])
     if shift_ms == 0:
-        raise ValidationError("shift_ms is 0: nothing would be broken.")
+        raise FaultRefusedError("shift_ms is 0: nothing would be broken.")
     if arguments.get("unit"):
         return _plan_service_shift(normalize_unit_name(arguments["unit"]), shift_ms, facts)
     clock = facts["clock"]
     if clock["container"]:
-        raise ValidationError(
+        raise FaultRefusedError(
             "This node is a container and shares its clock with its host. Name a unit whose clock to shift, "
             "after a fault of kind clock_prepare."
         )
     if not clock["may_set"]:
-        raise ValidationError(
+        raise FaultRefusedError(
             "Cannot set the clock without CAP_SYS_TIME. Start clock_prepare, then set the option unit."
         )
     if clock["wall_ns"] + shift_ms * 10**6 < YEAR_2000_NS:
-        raise ValidationError("shift_ms would set the clock to before the year 2000. Use a smaller shift.")
+        raise FaultRefusedError("shift_ms would set the clock to before the year 2000. Use a smaller shift.")
     sync_units = list(facts["running"])
-    start: list[Step] = [build_run_step(["systemctl", "stop", *sync_units])] if sync_units else []
-    heal: list[Step] = [build_clock_restore_step(clock["wall_ns"], clock["boot_ns"])]
+    start: list[FaultStep] = [build_run_step(["systemctl", "stop", *sync_units])] if sync_units else []
+    heal: list[FaultStep] = [build_clock_restore_step(clock["wall_ns"], clock["boot_ns"])]
     heal += [build_run_step(["systemctl", "start", *sync_units])] if sync_units else []
     notes = (
         (f"{', '.join(sync_units)} stopped during the fault, because it would correct the clock.",)
         if sync_units
         else ()
     )
-    return Plan(
+    return FaultPlan(
         description=f"sets the clock {_describe_shift(shift_ms)}",
         start=(*start, build_clock_shift_step(shift_ms)),
         heal=tuple(heal),
@@ -95,15 +95,15 @@ def plan_clock_shift(arguments: Arguments, facts: Facts) -> Plan:
     )
 
 
-def _plan_service_shift(unit: str, shift_ms: int, facts: Facts) -> Plan:
+def _plan_service_shift(unit: str, shift_ms: int, facts: Facts) -> FaultPlan:
     require_running(unit, facts)
     path = get_offset_path(unit)
     if facts["environment"].get("FAKETIME_TIMESTAMP_FILE") != path:
-        raise ValidationError(
+        raise FaultRefusedError(
             f"{unit} does not run with a clock that can be shifted: start a fault of kind clock_prepare first."
         )
     text = f"{shift_ms / 1000:+.3f}\n"
-    return Plan(
+    return FaultPlan(
         description=f"sets the clock of {unit} {_describe_shift(shift_ms)}",
         start=(build_write_step(path, text),),
         heal=(build_write_step(path, "+0\n", may_be_gone=True),),
@@ -119,12 +119,12 @@ def _list_prepare_queries(arguments: Arguments) -> Mapping[str, FactQuery]:
     return {"unit": ("unit", normalize_unit_name(arguments["unit"])), "library": ("faketime",)}
 
 
-def plan_clock_prepare(arguments: Arguments, facts: Facts) -> Plan:
+def plan_clock_prepare(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Restart the service with libfaketime at the true time; heal by restarting it without."""
     unit = normalize_unit_name(arguments["unit"])
     require_running(unit, facts)
     if not facts["library"]:
-        raise ValidationError("There is no libfaketime on this node: install the package libfaketime.")
+        raise FaultRefusedError("There is no libfaketime on this node: install the package libfaketime.")
     path = get_offset_path(unit)
     drop_in = _get_drop_in_path(unit)
     environment = {
@@ -140,7 +140,7 @@ def plan_clock_prepare(arguments: Arguments, facts: Facts) -> Plan:
         build_run_step(["systemctl", "restart", unit], seconds=JOB_SECONDS),
     )
     still_runs = build_run_step(["systemctl", "is-active", unit])
-    return Plan(
+    return FaultPlan(
         description=f"restarts {unit} with a clock that can be shifted",
         # libfaketime 0.9.10 breaks sleeps until a point of the monotonic clock; such a service ends at once.
         start=(

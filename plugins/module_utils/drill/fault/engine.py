@@ -19,7 +19,7 @@ from . import heal_timer, record
 from .executor import execute_step, is_check_passing
 from .facts import gather_facts
 from .kinds import KINDS
-from .model import FaultError, Kind, Plan, Step, ValidationError, build_run_step
+from .model import FaultError, FaultPlan, FaultRefusedError, FaultStep, Kind, build_run_step
 from .record import IN_FORCE, Record
 from .safety import validate_arguments
 from .state_directory import StateDirectory
@@ -35,12 +35,12 @@ class PreparedFault:
     """A validated and planned fault that has not been started."""
 
     kind: Kind
-    plan: Plan
+    plan: FaultPlan
     arguments: Arguments
     delay_ms: int
 
     @property
-    def recovery(self) -> list[Step]:
+    def recovery(self) -> list[FaultStep]:
         """The steps that follow the healing if the caller is gone. Their failure is ignored."""
         command = self.arguments.get("recovery_command")
         return [build_run_step(["sh"], stdin=command, ok=(), seconds=RECOVERY_SECONDS)] if command else []
@@ -56,10 +56,10 @@ def prepare_fault(arguments: Arguments, state_dir: StateDirectory) -> PreparedFa
     kind = KINDS[arguments["kind"]]
     reasons = validate_arguments(kind, arguments)
     if reasons:
-        raise ValidationError(*reasons)
+        raise FaultRefusedError(*reasons)
     existing = record.load(state_dir, arguments["id"])
     if existing and existing["state"] in IN_FORCE:
-        raise ValidationError(
+        raise FaultRefusedError(
             f"Fault {arguments['id']} is in force already ({existing['target']}: {existing['words']}). "
             "Heal it first, or choose another id."
         )
@@ -68,7 +68,7 @@ def prepare_fault(arguments: Arguments, state_dir: StateDirectory) -> PreparedFa
     if delay is None:
         delay = DELAY_MS if plan.delay_reason else 0
     elif plan.delay_reason and delay <= 0:
-        raise ValidationError(f"delay_ms must not be 0: {plan.delay_reason}.")
+        raise FaultRefusedError(f"delay_ms must not be 0: {plan.delay_reason}.")
     return PreparedFault(kind, plan, arguments, int(delay))
 
 
@@ -104,7 +104,7 @@ def start_fault(prepared: PreparedFault, state_dir: StateDirectory, payload: byt
     with record.lock(state_dir, fault_id):
         existing = record.load(state_dir, fault_id)
         if existing and existing["state"] in IN_FORCE:
-            raise ValidationError(f"Fault {fault_id} was just started by another process. Choose another id.")
+            raise FaultRefusedError(f"Fault {fault_id} was just started by another process. Choose another id.")
         with open(state_dir.get_program_path(fault_id), "wb") as program:
             program.write(payload)
         record.save(state_dir, entry)
@@ -260,7 +260,7 @@ def heal_fault(
 def _run_heal_steps(entry: Record) -> list[str]:
     """Run all steps that heal a fault, and return their errors."""
     errors = []
-    steps: Sequence[Step] = entry["heal"]
+    steps: Sequence[FaultStep] = entry["heal"]
     for step in steps:
         try:
             execute_step(step)

@@ -16,13 +16,13 @@ from typing import Callable, Optional
 from ...trust.commands import describe_unsafe_command
 from ...trust.files import format_refusal
 from . import procfs
-from .model import FaultError, Step
+from .model import FaultError, FaultStep
 from .types import Process
 
 CHUNK_BYTES = 64 * 1024 * 1024
 
 
-def execute_step(step: Step) -> Optional[int]:
+def execute_step(step: FaultStep) -> Optional[int]:
     """Run one step. If it is a hook that prints the time of the fault, return that time in ns since 1970."""
     try:
         return _STEPS[step["do"]](step)
@@ -30,7 +30,7 @@ def execute_step(step: Step) -> Optional[int]:
         raise FaultError(f"{_describe_step(step)}: {error.strerror or error}") from error
 
 
-def is_check_passing(step: Step) -> bool:
+def is_check_passing(step: FaultStep) -> bool:
     """Run a step that checks something, and return whether it succeeds."""
     try:
         execute_step(step)
@@ -39,12 +39,12 @@ def is_check_passing(step: Step) -> bool:
     return True
 
 
-def _describe_step(step: Step) -> str:
+def _describe_step(step: FaultStep) -> str:
     subject = step.get("argv") or step.get("path") or step.get("note") or ""
     return f"{step['do']} {' '.join(subject) if isinstance(subject, list) else subject}".strip()
 
 
-def _capture_output(step: Step, environment: Mapping[str, str]) -> str:
+def _capture_output(step: FaultStep, environment: Mapping[str, str]) -> str:
     """Run the command of a step, and return its output. Raises FaultError for a timeout or a bad exit code."""
     # The operator's recovery_command. Hooks run on the controller, which is trusted.
     if step["argv"] == ["sh"] and (reason := describe_unsafe_command(["sh", "-c", step.get("stdin", "")], os.curdir)):
@@ -72,11 +72,11 @@ def _capture_output(step: Step, environment: Mapping[str, str]) -> str:
     return result.stdout
 
 
-def _run_command(step: Step) -> None:
+def _run_command(step: FaultStep) -> None:
     _capture_output(step, {})
 
 
-def _run_hook(step: Step) -> Optional[int]:
+def _run_hook(step: FaultStep) -> Optional[int]:
     """Run a hook of the operator. Return the ``t0`` that it prints, in ns since 1970, or None."""
     text = _capture_output(step, step["environment"]).strip()
     try:
@@ -95,7 +95,7 @@ def _run_hook(step: Step) -> Optional[int]:
     return seconds * 10**9 + round((timestamp - seconds) * 10**9)
 
 
-def _send_signal(step: Step) -> None:
+def _send_signal(step: FaultStep) -> None:
     number = signal.Signals[step["name"]]
     for process in step["processes"]:
         if procfs.read_state(process["pid"], process["started"]) != "-":
@@ -108,7 +108,7 @@ def _send_signal(step: Step) -> None:
             raise FaultError(f"process {process['pid']} ended before {step['name']} could be sent to it")
 
 
-def _check_process_states(step: Step) -> None:
+def _check_process_states(step: FaultStep) -> None:
     for process in step["processes"]:
         state = procfs.read_state(process["pid"], process["started"])
         # A process that has ended is ignored.
@@ -116,7 +116,7 @@ def _check_process_states(step: Step) -> None:
             raise FaultError(f"process {process['pid']} is in state {state}, expected one of {step['states']}")
 
 
-def _write_file(step: Step) -> None:
+def _write_file(step: FaultStep) -> None:
     path = step["path"]
     in_kernel = path.startswith(("/proc/", "/sys/"))
     try:
@@ -138,21 +138,21 @@ def _write_file(step: Step) -> None:
         os.close(descriptor)
 
 
-def _check_file_content(step: Step) -> None:
+def _check_file_content(step: FaultStep) -> None:
     with open(step["path"], encoding="utf-8") as stream:
         text = stream.read().strip()
     if text != step["text"]:
         raise FaultError(f"{step['path']} contains {text!r}, expected {step['text']!r}")
 
 
-def _remove_file(step: Step) -> None:
+def _remove_file(step: FaultStep) -> None:
     try:
         os.unlink(step["path"])
     except FileNotFoundError:
         pass
 
 
-def _fill_disk(step: Step) -> None:
+def _fill_disk(step: FaultStep) -> None:
     """Create a file of at most ``size`` bytes, and leave ``reserve`` bytes free."""
     directory, name = os.path.split(step["path"])
     parent = os.open(directory, os.O_PATH | os.O_DIRECTORY)
@@ -182,16 +182,16 @@ def _fill_disk(step: Step) -> None:
         os.close(descriptor)
 
 
-def _shift_clock(step: Step) -> None:
+def _shift_clock(step: FaultStep) -> None:
     time.clock_settime_ns(time.CLOCK_REALTIME, time.time_ns() + step["milliseconds"] * 10**6)
 
 
-def _restore_clock(step: Step) -> None:
+def _restore_clock(step: FaultStep) -> None:
     elapsed_ns = time.clock_gettime_ns(time.CLOCK_BOOTTIME) - step["boot_ns"]
     time.clock_settime_ns(time.CLOCK_REALTIME, step["wall_ns"] + elapsed_ns)
 
 
-def _spawn_process(step: Step) -> None:
+def _spawn_process(step: FaultStep) -> None:
     child = subprocess.Popen(  # noqa: S603 - a step of the operator's fault
         step["argv"],
         stdin=subprocess.DEVNULL,
@@ -209,7 +209,7 @@ def _spawn_process(step: Step) -> None:
         json.dump(process, stream)
 
 
-def _read_pid_file(step: Step) -> Optional[Process]:
+def _read_pid_file(step: FaultStep) -> Optional[Process]:
     """Return the process in the pid file of a step, or None if it does not run."""
     try:
         with open(step["note"], encoding="utf-8") as stream:
@@ -219,7 +219,7 @@ def _read_pid_file(step: Step) -> Optional[Process]:
     return process if procfs.read_state(process["pid"], process["started"]) != "-" else None
 
 
-def _kill_process_group(step: Step) -> None:
+def _kill_process_group(step: FaultStep) -> None:
     process = _read_pid_file(step)
     if process:
         try:
@@ -229,12 +229,12 @@ def _kill_process_group(step: Step) -> None:
     _remove_file({"path": step["note"]})
 
 
-def _check_process_alive(step: Step) -> None:
+def _check_process_alive(step: FaultStep) -> None:
     if _read_pid_file(step) is None:
         raise FaultError(f"the process in the pid file {step['note']} does not run")
 
 
-_STEPS: Mapping[str, Callable[[Step], Optional[int]]] = {
+_STEPS: Mapping[str, Callable[[FaultStep], Optional[int]]] = {
     "run": _run_command,
     "hook": _run_hook,
     "signal": _send_signal,

@@ -7,7 +7,16 @@ from __future__ import annotations
 import ipaddress
 from collections.abc import Mapping, Sequence
 
-from .model import FactQuery, Kind, Plan, Step, ValidationError, build_content_check, build_run_step, build_write_step
+from .model import (
+    FactQuery,
+    FaultPlan,
+    FaultRefusedError,
+    FaultStep,
+    Kind,
+    build_content_check,
+    build_run_step,
+    build_write_step,
+)
 from .packets import build_removal_script, get_table_name, parse_peers
 from .types import Arguments, Facts
 
@@ -48,7 +57,7 @@ def parse_restorable_routes(text: str) -> list[list[str]]:
     return routes
 
 
-def plan_interface_down(arguments: Arguments, facts: Facts) -> Plan:
+def plan_interface_down(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Set the link down. Healing sets it up, and restores the routes that the kernel has dropped.
 
     Addresses stay, also those of IPv6 (``keep_addr_on_down``). Healing must not add addresses: the cluster may have
@@ -57,16 +66,16 @@ def plan_interface_down(arguments: Arguments, facts: Facts) -> Plan:
     name = arguments["interface"]
     state = facts["interface"]
     if name == "lo":
-        raise ValidationError(
+        raise FaultRefusedError(
             "The interface lo must not be taken down: most services need it. Choose another interface."
         )
     if not state["exists"]:
-        raise ValidationError(f"There is no interface {name} on this node; there are: {', '.join(state['others'])}.")
+        raise FaultRefusedError(f"There is no interface {name} on this node; there are: {', '.join(state['others'])}.")
     if not state["up"]:
-        raise ValidationError(f"{name} is down already: nothing would be broken.")
+        raise FaultRefusedError(f"{name} is down already: nothing would be broken.")
     sysctl_path = f"/proc/sys/net/ipv6/conf/{name}/keep_addr_on_down"
-    start: list[Step] = []
-    heal: list[Step] = [build_run_step(["ip", "link", "set", "dev", name, "up"])]
+    start: list[FaultStep] = []
+    heal: list[FaultStep] = [build_run_step(["ip", "link", "set", "dev", name, "up"])]
     for version, text in (("-4", state["routes"]), ("-6", state["routes6"])):
         # Errors are ignored: a route whose source address has moved cannot be restored, and should not be.
         heal += [
@@ -78,7 +87,7 @@ def plan_interface_down(arguments: Arguments, facts: Facts) -> Plan:
         heal.append(build_write_step(sysctl_path, state["keep"], may_be_gone=True))
     start.append(build_run_step(["ip", "link", "set", "dev", name, "down"]))
     server = facts["connection"].get("server", "")
-    return Plan(
+    return FaultPlan(
         description=f"takes {name} down",
         start=tuple(start),
         heal=tuple(heal),
@@ -92,7 +101,7 @@ NIC_DOWN = Kind(
 )
 
 
-def plan_isolation(arguments: Arguments, facts: Facts) -> Plan:
+def plan_isolation(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Cut the node off from all peers and clients. For them, this looks like a power loss.
 
     Unlike ``cut``, this also drops ARP and neighbour discovery: the node may keep a VIP, and must not answer for it.
@@ -100,7 +109,7 @@ def plan_isolation(arguments: Arguments, facts: Facts) -> Plan:
     take its interfaces down.
     """
     if not facts["links"]:
-        raise ValidationError("This node has no interface with an address: nothing would be broken.")
+        raise FaultRefusedError("This node has no interface with an address: nothing would be broken.")
     if not (facts["nft"] and facts["egress"]):
         return _plan_links_down(facts)
     table = get_table_name(arguments["id"])
@@ -113,7 +122,7 @@ def plan_isolation(arguments: Arguments, facts: Facts) -> Plan:
         lines += [f"    {rule} accept" for rule in _list_ssh_rules(facts["connection"], own_end)]
         lines += ["    counter drop", "  }"]
     script = "\n".join([*lines, "}", ""])
-    return Plan(
+    return FaultPlan(
         description="cuts the node off from all peers and clients",
         start=(build_run_step(["nft", "-f", "-"], stdin=script, seconds=20),),
         heal=(build_run_step(["nft", "-f", "-"], stdin=build_removal_script(table, ["netdev"]), seconds=20),),
@@ -155,12 +164,12 @@ def _list_ssh_rules(connection: Mapping[str, str], own_end: str) -> list[str]:
     ]
 
 
-def _plan_links_down(facts: Facts) -> Plan:
+def _plan_links_down(facts: Facts) -> FaultPlan:
     plans = [
         plan_interface_down({"interface": name}, {"interface": link, "connection": facts["connection"]})
         for name, link in facts["links"].items()
     ]
-    return Plan(
+    return FaultPlan(
         description=f"takes {', '.join(facts['links'])} down",
         start=tuple(step for plan in plans for step in plan.start),
         heal=tuple(step for plan in plans for step in plan.heal),

@@ -15,7 +15,7 @@ from typing import Callable, TypedDict
 from .types import Arguments, Facts, Process
 
 
-class Step(TypedDict, total=False):
+class FaultStep(TypedDict, total=False):
     """One action or check. ``do`` is its type, which decides the other keys. ``note`` is the path of a pid file."""
 
     do: str
@@ -44,7 +44,7 @@ FactQuery = tuple[str, ...]
 STEP_SECONDS = 60.0
 
 
-class ValidationError(ValueError):
+class FaultRefusedError(ValueError):
     """The fault must not be started. ``reasons`` has one message for each cause."""
 
     def __init__(self, *reasons: str) -> None:
@@ -57,7 +57,7 @@ class FaultError(RuntimeError):
 
 
 @dataclass(frozen=True)
-class Plan:
+class FaultPlan:
     """What a fault does, as data.
 
     description: for reports, without a subject: "cuts both ways, 192.0.2.2".
@@ -70,9 +70,9 @@ class Plan:
     """
 
     description: str
-    start: tuple[Step, ...]
-    heal: tuple[Step, ...] = ()
-    check: tuple[Step, ...] = ()
+    start: tuple[FaultStep, ...]
+    heal: tuple[FaultStep, ...] = ()
+    check: tuple[FaultStep, ...] = ()
     notes: tuple[str, ...] = ()
     diff_text: str = ""
     is_instant: bool = True
@@ -92,7 +92,7 @@ class Kind:
 
     name: str
     options: tuple[str, ...]
-    plan: Callable[[Arguments, Facts], Plan]
+    plan: Callable[[Arguments, Facts], FaultPlan]
     list_queries: Callable[[Arguments], Mapping[str, FactQuery]] = field(default=lambda arguments: {})
     required_options: tuple[str, ...] = ()
     disables_node: bool = True
@@ -100,67 +100,67 @@ class Kind:
 
 def build_run_step(
     argv: Sequence[str], *, stdin: str = "", ok: Sequence[int] = (0,), seconds: float = STEP_SECONDS
-) -> Step:
+) -> FaultStep:
     """Return a step that runs a program. ``ok`` lists the accepted exit codes; if it is empty, all are accepted."""
     return {"do": "run", "argv": list(argv), "stdin": stdin, "ok": list(ok), "seconds": seconds}
 
 
-def build_hook_step(argv: Sequence[str], environment: Mapping[str, str], seconds: float) -> Step:
+def build_hook_step(argv: Sequence[str], environment: Mapping[str, str], seconds: float) -> FaultStep:
     """Return a step that runs a hook of the operator. The hook may print the time of the fault: ``{"t0": …}``."""
     return {"do": "hook", "argv": list(argv), "environment": dict(environment), "seconds": seconds}
 
 
-def build_signal_step(processes: Sequence[Process], name: str, *, may_be_gone: bool = False) -> Step:
+def build_signal_step(processes: Sequence[Process], name: str, *, may_be_gone: bool = False) -> FaultStep:
     """Return a step that sends a signal to processes. Their start times protect against reused pids."""
     return {"do": "signal", "processes": list(processes), "name": name, "may_be_gone": may_be_gone}
 
 
-def build_state_check(processes: Sequence[Process], states: str) -> Step:
+def build_state_check(processes: Sequence[Process], states: str) -> FaultStep:
     """Return a step that fails if a living process is not in one of these states of proc(5), such as ``T``."""
     return {"do": "in_state", "processes": list(processes), "states": states}
 
 
-def build_write_step(path: str, text: str, *, may_be_gone: bool = False) -> Step:
+def build_write_step(path: str, text: str, *, may_be_gone: bool = False) -> FaultStep:
     """Return a step that writes a kernel file or creates a small file. ``may_be_gone`` ignores a missing path."""
     return {"do": "write", "path": path, "text": text, "may_be_gone": may_be_gone}
 
 
-def build_content_check(path: str, text: str) -> Step:
+def build_content_check(path: str, text: str) -> FaultStep:
     """Return a step that fails unless the file has this text. White space around it is ignored."""
     return {"do": "reads", "path": path, "text": text}
 
 
-def build_remove_step(path: str) -> Step:
+def build_remove_step(path: str) -> FaultStep:
     """Return a step that removes a file, if it exists."""
     return {"do": "remove", "path": path}
 
 
-def build_fill_step(path: str, size: int, reserve: int) -> Step:
+def build_fill_step(path: str, size: int, reserve: int) -> FaultStep:
     """Return a step that creates a file of at most ``size`` bytes, and leaves ``reserve`` bytes free."""
     return {"do": "fill", "path": path, "size": size, "reserve": reserve}
 
 
-def build_clock_shift_step(milliseconds: int) -> Step:
+def build_clock_shift_step(milliseconds: int) -> FaultStep:
     """Return a step that sets the clock of the machine ahead, or back for a negative value."""
     return {"do": "shift_clock", "milliseconds": milliseconds}
 
 
-def build_clock_restore_step(wall_ns: int, boot_ns: int) -> Step:
+def build_clock_restore_step(wall_ns: int, boot_ns: int) -> FaultStep:
     """Return a step that sets the true time, computed from two clock readings from before the fault."""
     return {"do": "restore_clock", "wall_ns": wall_ns, "boot_ns": boot_ns}
 
 
-def build_spawn_step(argv: Sequence[str], pid_file: str) -> Step:
+def build_spawn_step(argv: Sequence[str], pid_file: str) -> FaultStep:
     """Return a step that starts a detached process group, and writes its pid file."""
     return {"do": "spawn", "argv": list(argv), "note": pid_file}
 
 
-def build_kill_step(pid_file: str) -> Step:
+def build_kill_step(pid_file: str) -> FaultStep:
     """Return a step that kills the process group in a pid file, if it still runs."""
     return {"do": "end", "note": pid_file}
 
 
-def build_alive_check(pid_file: str) -> Step:
+def build_alive_check(pid_file: str) -> FaultStep:
     """Return a step that fails unless the process group in a pid file runs."""
     return {"do": "alive", "note": pid_file}
 

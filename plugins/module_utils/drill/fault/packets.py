@@ -15,7 +15,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from .model import FactQuery, Kind, Plan, ValidationError, build_run_step
+from .model import FactQuery, FaultPlan, FaultRefusedError, Kind, build_run_step
 from .types import Arguments, Facts
 
 HOOK_PRIORITY = -310  # before raw (-300), where connection tracking begins
@@ -63,7 +63,7 @@ def parse_peers(peers: Sequence[Any]) -> tuple[str, ...]:
             continue
         valid.append(str(network.network_address) if network.num_addresses == 1 else str(network))
     if invalid:
-        raise ValidationError(f"peers must be IP addresses or networks. Invalid: {', '.join(invalid)}.")
+        raise FaultRefusedError(f"peers must be IP addresses or networks. Invalid: {', '.join(invalid)}.")
     return tuple(dict.fromkeys(valid))
 
 
@@ -145,13 +145,13 @@ def build_removal_script(table: str, families: Sequence[str]) -> str:
     return "".join(f"add table {family} {table}\ndelete table {family} {table}\n" for family in families)
 
 
-def plan_packet_drop(fault_id: str, description: str, match: Match, direction: str, facts: Facts) -> Plan:
+def plan_packet_drop(fault_id: str, description: str, match: Match, direction: str, facts: Facts) -> FaultPlan:
     """Return a plan that drops the matching packets. Raises ValidationError if nft or an interface is missing."""
     if not facts["nft"]:
-        raise ValidationError("There is no nft on this node: install the package nftables.")
+        raise FaultRefusedError("There is no nft on this node: install the package nftables.")
     absent = sorted(set(match.interfaces) - set(facts["devices"]))
     if absent:
-        raise ValidationError(
+        raise FaultRefusedError(
             f"No interface {', '.join(absent)} on this node; there are: {', '.join(facts['devices'])}."
         )
     table = get_table_name(fault_id)
@@ -160,7 +160,7 @@ def plan_packet_drop(fault_id: str, description: str, match: Match, direction: s
     families = [family for family in ("inet", "netdev") if f"create table {family} {table}\n" in script]
     client = facts["connection"].get("client", "")
     cuts_ssh = bool(client) and match.percent == 100 and not match.protocol and _is_among_peers(match.peers, client)
-    return Plan(
+    return FaultPlan(
         description=description,
         start=(build_run_step(["nft", "-f", "-"], stdin=script, seconds=20),),
         heal=(build_run_step(["nft", "-f", "-"], stdin=build_removal_script(table, families), seconds=20),),
@@ -191,11 +191,11 @@ def build_match(arguments: Arguments, percent: int = 100) -> Match:
     protocol = str(arguments.get("protocol") or "").lower()
     ports: Sequence[int] = arguments.get("ports") or ()
     if protocol and protocol not in PROTOCOLS and not (protocol.isdigit() and int(protocol) < 256):
-        raise ValidationError(f"protocol {protocol!r} is neither a number nor one of {', '.join(sorted(PROTOCOLS))}.")
+        raise FaultRefusedError(f"protocol {protocol!r} is neither a number nor one of {', '.join(sorted(PROTOCOLS))}.")
     if ports and protocol not in PROTOCOLS_WITH_PORTS:
-        raise ValidationError(f"The option ports needs one of the protocols {', '.join(PROTOCOLS_WITH_PORTS)}.")
+        raise FaultRefusedError(f"The option ports needs one of the protocols {', '.join(PROTOCOLS_WITH_PORTS)}.")
     if any(not 0 < port < 65536 for port in ports):
-        raise ValidationError("ports must be between 1 and 65535.")
+        raise FaultRefusedError("ports must be between 1 and 65535.")
     return Match(
         peers=parse_peers(arguments.get("peers") or ()),
         interfaces=tuple(arguments.get("interfaces") or ()),
@@ -212,12 +212,14 @@ def describe_match(match: Match) -> str:
     return description + (f" on {', '.join(match.interfaces)}" if match.interfaces else "")
 
 
-def plan_cut(arguments: Arguments, facts: Facts) -> Plan:
+def plan_cut(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Drop everything from and to the peers, or one direction of it."""
     match = build_match(arguments)
     direction = arguments.get("direction") or "both"
     if not match.peers:
-        raise ValidationError("A cut needs peers. Set the option peers to the addresses that the node must not reach.")
+        raise FaultRefusedError(
+            "A cut needs peers. Set the option peers to the addresses that the node must not reach."
+        )
     description = f"cuts {DIRECTION_LABELS[direction]}, {', '.join(match.peers)}{describe_match(match)}"
     return plan_packet_drop(arguments["id"], description, match, direction, facts)
 
@@ -225,7 +227,7 @@ def plan_cut(arguments: Arguments, facts: Facts) -> Plan:
 CUT = Kind("cut", OPTIONS, plan_cut, _list_queries, required_options=("peers",))
 
 
-def plan_icmp_drop(arguments: Arguments, facts: Facts) -> Plan:
+def plan_icmp_drop(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Drop ICMP from and to the peers, or all hosts. Of ICMPv6, drop only echo.
 
     This is the classic test of a heartbeat pair: the holder loses its ping node, and the address moves.
@@ -242,11 +244,11 @@ def plan_icmp_drop(arguments: Arguments, facts: Facts) -> Plan:
 ICMP_DROP = Kind("icmp_drop", ("peers", "direction", "interfaces"), plan_icmp_drop, _list_queries)
 
 
-def plan_packet_loss(arguments: Arguments, facts: Facts) -> Plan:
+def plan_packet_loss(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Drop ``percent`` of the packets at random. With the direction both, a round trip runs that risk twice."""
     percent = int(arguments["percent"])
     if not 1 <= percent <= 100:
-        raise ValidationError(f"percent must be between 1 and 100, not {percent}.")
+        raise FaultRefusedError(f"percent must be between 1 and 100, not {percent}.")
     match = build_match(arguments, percent)
     direction = arguments.get("direction") or "both"
     peer_list = f", {', '.join(match.peers)}" if match.peers else ""

@@ -12,16 +12,16 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from .model import Kind, Plan, build_hook_step, build_run_step
+from .model import FaultPlan, Kind, build_hook_step, build_run_step
 from .types import Arguments, Facts
 
 HOOK_SECONDS = 120.0
 
 
-def plan_power_off(arguments: Arguments, facts: Facts) -> Plan:
+def plan_power_off(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Power off; heal by powering on."""
     environment = arguments.get("hook_environment") or {}
-    return Plan(
+    return FaultPlan(
         description=f"takes the power of {arguments['target']}",
         start=(build_hook_step(arguments["off_command"], environment, HOOK_SECONDS),),
         heal=(build_hook_step(arguments["on_command"], environment, HOOK_SECONDS),),
@@ -29,15 +29,15 @@ def plan_power_off(arguments: Arguments, facts: Facts) -> Plan:
     )
 
 
-def plan_unplug(arguments: Arguments, facts: Facts) -> Plan:
+def plan_unplug(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Switch a port of the network switch off, so that the node loses its carrier; heal by switching it on."""
     return replace(plan_power_off(arguments, facts), description=f"pulls a cable of {arguments['target']}")
 
 
-def plan_power_on(arguments: Arguments, facts: Facts) -> Plan:
+def plan_power_on(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Switch the node on, so that a drill can measure its return."""
     environment = arguments.get("hook_environment") or {}
-    return Plan(
+    return FaultPlan(
         description=f"gives {arguments['target']} its power back",
         start=(build_hook_step(arguments["on_command"], environment, HOOK_SECONDS),),
         is_instant=False,
@@ -57,12 +57,12 @@ POWER_ON = Kind(
 )
 
 
-def plan_reboot(arguments: Arguments, facts: Facts) -> Plan:
+def plan_reboot(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Reboot the node. There is nothing to heal. sysrq is not used: in a container it would reboot the host."""
     is_forced = arguments.get("method") == "forced"
     # Twice --force: no service is stopped, nothing is unmounted, as after a kernel's panic.
     argv = ["systemctl", "reboot", "--force", "--force"] if is_forced else ["systemctl", "reboot"]
-    return Plan(
+    return FaultPlan(
         description="reboots the node at once, stopping nothing" if is_forced else "reboots the node cleanly",
         start=(build_run_step(argv),),
         is_instant=False,

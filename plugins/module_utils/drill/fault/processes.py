@@ -9,9 +9,9 @@ from collections.abc import Mapping, Sequence
 
 from .model import (
     FactQuery,
+    FaultPlan,
+    FaultRefusedError,
     Kind,
-    Plan,
-    ValidationError,
     build_content_check,
     build_signal_step,
     build_state_check,
@@ -29,13 +29,13 @@ def _list_queries(arguments: Arguments) -> Mapping[str, FactQuery]:
     unit = str(arguments.get("unit") or "")
     pattern = str(arguments.get("pattern") or "")
     if bool(unit) == bool(pattern):
-        raise ValidationError("Select the processes with exactly one of the options unit and pattern.")
+        raise FaultRefusedError("Select the processes with exactly one of the options unit and pattern.")
     if unit:
         return {"unit": ("unit", normalize_unit_name(unit))}
     try:
         re.compile(pattern)
     except re.error as error:
-        raise ValidationError(f"pattern {pattern!r} is not a regular expression: {error}.") from None
+        raise FaultRefusedError(f"pattern {pattern!r} is not a regular expression: {error}.") from None
     return {"matches": ("processes", pattern)}
 
 
@@ -54,7 +54,7 @@ def select_processes(arguments: Arguments, facts: Facts) -> Sequence[Process]:
     pattern = arguments["pattern"]
     if len(matches) > limit:
         examples = ", ".join(f"{process['pid']} {process['command'][:40]}" for process in matches[:8])
-        raise ValidationError(
+        raise FaultRefusedError(
             f"pattern {pattern!r} finds {len(matches)} processes, limit allows {limit}: {examples}. "
             "Make the pattern narrower, or raise the limit."
         )
@@ -64,9 +64,9 @@ def select_processes(arguments: Arguments, facts: Facts) -> Sequence[Process]:
 def _check_selection(processes: Sequence[Process], message_if_empty: str) -> Sequence[Process]:
     """Return the processes. Raises ValidationError if there are none, or if one of them is init."""
     if not processes:
-        raise ValidationError(message_if_empty)
+        raise FaultRefusedError(message_if_empty)
     if any(process["pid"] == 1 for process in processes):
-        raise ValidationError(
+        raise FaultRefusedError(
             "Process 1 (init) must not be killed or frozen. To stop the whole node, use power_off or reboot."
         )
     return processes
@@ -83,10 +83,10 @@ def describe_processes(arguments: Arguments, processes: Sequence[Process]) -> st
     return f"{len(processes)} process{'es' if len(processes) > 1 else ''} like {arguments['pattern']!r} ({pids})"
 
 
-def plan_kill(arguments: Arguments, facts: Facts) -> Plan:
+def plan_kill(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Send SIGKILL to the selected processes. Nothing is healed: their supervisor has to restart them."""
     processes = select_processes(arguments, facts)
-    return Plan(
+    return FaultPlan(
         description=f"kills {describe_processes(arguments, processes)}",
         # When one process is killed, others may end before they get the signal.
         start=(build_signal_step(processes, "SIGKILL", may_be_gone=len(processes) > 1),),
@@ -96,7 +96,7 @@ def plan_kill(arguments: Arguments, facts: Facts) -> Plan:
 PROCESS_KILL = Kind("process_kill", OPTIONS, plan_kill, _list_queries)
 
 
-def plan_freeze(arguments: Arguments, facts: Facts) -> Plan:
+def plan_freeze(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Freeze processes through their control group (cgroup v2), or else by SIGSTOP. Their sockets stay open."""
     unit = str(arguments.get("unit") or "")
     freezer = facts["unit"]["freeze_file"] if unit else ""
@@ -107,10 +107,10 @@ def plan_freeze(arguments: Arguments, facts: Facts) -> Plan:
             if unit
             else "a pattern has no control group"
         )
-        raise ValidationError(f"{cause}; use method signal.")
+        raise FaultRefusedError(f"{cause}; use method signal.")
     processes = select_processes({**arguments, "processes": arguments.get("processes") or "all"}, facts)
     if freezer and method != "signal":
-        return Plan(
+        return FaultPlan(
             description=f"freezes {normalize_unit_name(unit)}",
             start=(build_write_step(freezer, "1"),),
             # The control group is gone if the unit was stopped in the meantime.
@@ -118,7 +118,7 @@ def plan_freeze(arguments: Arguments, facts: Facts) -> Plan:
             check=(build_content_check(freezer, "1"),),
         )
     selection: Arguments = {**arguments, "processes": arguments.get("processes") or "all"}
-    return Plan(
+    return FaultPlan(
         description=f"stops {describe_processes(selection, processes)} by SIGSTOP",
         start=(build_signal_step(processes, "SIGSTOP", may_be_gone=len(processes) > 1),),
         heal=(build_signal_step(processes, "SIGCONT", may_be_gone=True),),

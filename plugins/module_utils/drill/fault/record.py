@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from typing import Optional, TypedDict
 
 from .heal_timer import HealTimer
-from .model import Step
+from .model import FaultStep
 from .state_directory import StateDirectory
 from .types import Healing, Instant
 
@@ -33,11 +33,11 @@ class Record(TypedDict, total=False):
     max_seconds: float
     armed_ns: int
     deadline_ns: int
-    start: list[Step]
-    heal: list[Step]
+    start: list[FaultStep]
+    heal: list[FaultStep]
     #: follows ``heal`` if the caller is gone
-    recovery: list[Step]
-    check: list[Step]
+    recovery: list[FaultStep]
+    check: list[FaultStep]
     ends: list[tuple[str, dict[str, str]]]
     switch: HealTimer
     t0: Instant

@@ -8,9 +8,9 @@ from collections.abc import Mapping
 
 from .model import (
     FactQuery,
+    FaultPlan,
+    FaultRefusedError,
     Kind,
-    Plan,
-    ValidationError,
     build_alive_check,
     build_fill_step,
     build_kill_step,
@@ -31,13 +31,13 @@ def _list_cpu_queries(arguments: Arguments) -> Mapping[str, FactQuery]:
     return {"cpus": ("cpus",), "state_dir": ("state_dir",)}
 
 
-def plan_cpu_load(arguments: Arguments, facts: Facts) -> Plan:
+def plan_cpu_load(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Keep ``workers`` processes busy. They end after ``max_seconds``, even without the auto-heal timer."""
     cpus = int(facts["cpus"])
     state_dir = facts["state_dir"]
     workers = int(arguments.get("workers") or DEFAULT_WORKERS_PER_CPU * cpus)
     if not 1 <= workers <= MAX_WORKERS_PER_CPU * cpus:
-        raise ValidationError(
+        raise FaultRefusedError(
             f"workers must be between 1 and {MAX_WORKERS_PER_CPU * cpus} on this node, not {workers}."
         )
     seconds = f"{float(arguments['max_seconds']):g}"
@@ -48,14 +48,14 @@ def plan_cpu_load(arguments: Arguments, facts: Facts) -> Plan:
         options = [f"--unit={unit}", "--collect", "--quiet", f"--property=RuntimeMaxSec={seconds}"]
         # With the default weight, the service would still get half of the processor time.
         options += ["--property=CPUWeight=10000", f"--description=Fault {arguments['id']}: {description}"]
-        return Plan(
+        return FaultPlan(
             description=description,
             start=(build_run_step(["systemd-run", *options, *command]),),
             heal=(build_run_step(["systemctl", "stop", unit], ok=(0, 5)),),
             check=(build_run_step(["systemctl", "is-active", "--quiet", unit]),),
         )
     pid_file = f"{state_dir['directory']}/{arguments['id']}.busy"
-    return Plan(
+    return FaultPlan(
         description=description,
         start=(build_spawn_step(command, pid_file),),
         heal=(build_kill_step(pid_file),),
@@ -70,31 +70,31 @@ def _list_disk_queries(arguments: Arguments) -> Mapping[str, FactQuery]:
     return {"space": ("space", arguments["path"]), "state_dir": ("state_dir",)}
 
 
-def plan_disk_full(arguments: Arguments, facts: Facts) -> Plan:
+def plan_disk_full(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Fill the filesystem of ``path`` with one file. Leave ``reserve_mb`` free, and use at most ``size_mb``."""
     space = facts["space"]
     path = str(arguments["path"]).rstrip("/") or "/"
     requested_reserve = arguments.get("reserve_mb")
     reserve = DEFAULT_RESERVE_MB if requested_reserve is None else int(requested_reserve)
     if not space["directory"]:
-        raise ValidationError(f"{path} is not a directory on this node.")
+        raise FaultRefusedError(f"{path} is not a directory on this node.")
     if space["holds_state"]:
-        raise ValidationError(
+        raise FaultRefusedError(
             f"{path} is on the filesystem that has the files of the auto-heal timer. Choose another path."
         )
     if reserve < 0:
-        raise ValidationError("reserve_mb cannot be negative.")
+        raise FaultRefusedError("reserve_mb cannot be negative.")
     if reserve == 0 and space["is_root"]:
-        raise ValidationError(
+        raise FaultRefusedError(
             f"{path} is on the root filesystem, which must not be filled completely. Set reserve_mb to at least 1."
         )
     free = int(space["free"])
     usable = free - reserve * MIB
     if usable <= 0:
-        raise ValidationError(f"{free // MIB} MiB are free at {path}, no more than the reserve of {reserve} MiB.")
+        raise FaultRefusedError(f"{free // MIB} MiB are free at {path}, no more than the reserve of {reserve} MiB.")
     size = min(usable, int(arguments["size_mb"]) * MIB) if arguments.get("size_mb") else usable
     file = f"{path.rstrip('/')}/.steadfast-fault-{arguments['id']}"
-    return Plan(
+    return FaultPlan(
         description=f"takes {size // MIB} of {free // MIB} MiB free at {path}",
         start=(build_fill_step(file, size, reserve * MIB),),
         heal=(build_remove_step(file),),

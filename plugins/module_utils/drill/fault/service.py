@@ -8,10 +8,10 @@ from collections.abc import Mapping
 
 from .model import (
     FactQuery,
+    FaultPlan,
+    FaultRefusedError,
+    FaultStep,
     Kind,
-    Plan,
-    Step,
-    ValidationError,
     build_remove_step,
     build_run_step,
     build_write_step,
@@ -32,12 +32,12 @@ def require_running(unit: str, facts: Facts) -> None:
     """Raise ValidationError unless the unit exists and runs. A fault on a stopped unit would prove nothing."""
     state = facts["unit"]
     if state["load"] != "loaded":
-        raise ValidationError(f"There is no unit {unit} on this node ({state['load'] or 'systemd does not answer'}).")
+        raise FaultRefusedError(f"There is no unit {unit} on this node ({state['load'] or 'systemd does not answer'}).")
     if state["active"] != "active":
-        raise ValidationError(f"{unit} is not running on this node ({state['active']}): nothing would be broken.")
+        raise FaultRefusedError(f"{unit} is not running on this node ({state['active']}): nothing would be broken.")
 
 
-def _build_start_step(unit: str, arguments: Arguments) -> Step:
+def _build_start_step(unit: str, arguments: Arguments) -> FaultStep:
     if not arguments.get("managed"):
         return build_run_step(["systemctl", "start", unit], seconds=JOB_SECONDS)
     # A cluster that does not monitor the unit has not moved it, and will not start it either.
@@ -45,12 +45,12 @@ def _build_start_step(unit: str, arguments: Arguments) -> Step:
     return build_run_step(["sh", "-c", _START_WITH_VIP, unit, vip] if vip else ["true"], seconds=JOB_SECONDS)
 
 
-def plan_stop(arguments: Arguments, facts: Facts) -> Plan:
+def plan_stop(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Stop the unit. With ``broken``, also make each start fail. Healing starts the unit."""
     unit = normalize_unit_name(arguments["unit"])
     require_running(unit, facts)
-    block_start: tuple[Step, ...] = ()
-    allow_start: tuple[Step, ...] = ()
+    block_start: tuple[FaultStep, ...] = ()
+    allow_start: tuple[FaultStep, ...] = ()
     if arguments.get("broken"):
         # A runtime mask cannot hide a unit in /etc, so use a drop-in. A reboot removes it.
         drop_in = f"/run/systemd/system/{unit}.d/steadfast-fault-{arguments['id']}.conf"
@@ -59,7 +59,7 @@ def plan_stop(arguments: Arguments, facts: Facts) -> Plan:
             build_run_step(["systemctl", "daemon-reload"]),
         )
         allow_start = (build_remove_step(drop_in), build_run_step(["systemctl", "daemon-reload"]))
-    return Plan(
+    return FaultPlan(
         description=f"stops {unit}" + (", which cannot be started again" if block_start else ""),
         # Irreversible: a cluster may start the unit again at once, and systemd would then cancel the stop.
         start=(
@@ -77,14 +77,14 @@ def plan_stop(arguments: Arguments, facts: Facts) -> Plan:
     )
 
 
-def plan_start(arguments: Arguments, facts: Facts) -> Plan:
+def plan_start(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Start the unit, so that a drill can measure the return of a stopped service."""
     unit = normalize_unit_name(arguments["unit"])
     if facts["unit"]["load"] != "loaded":
-        raise ValidationError(
+        raise FaultRefusedError(
             f"There is no unit {unit} on this node ({facts['unit']['load'] or 'systemd does not answer'})."
         )
-    return Plan(
+    return FaultPlan(
         description=f"starts {unit}, unless the cluster may have moved it"
         if arguments.get("managed")
         else f"starts {unit}",
@@ -94,11 +94,11 @@ def plan_start(arguments: Arguments, facts: Facts) -> Plan:
     )
 
 
-def plan_restart(arguments: Arguments, facts: Facts) -> Plan:
+def plan_restart(arguments: Arguments, facts: Facts) -> FaultPlan:
     """Restart the unit, as an operator or the upgrade of a package does."""
     unit = normalize_unit_name(arguments["unit"])
     require_running(unit, facts)
-    return Plan(
+    return FaultPlan(
         description=f"restarts {unit}",
         start=(build_run_step(["systemctl", "try-restart", unit], seconds=JOB_SECONDS),),
         is_instant=False,

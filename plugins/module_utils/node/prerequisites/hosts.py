@@ -13,7 +13,7 @@ from ..blocks import DISABLED, append_block, remove_block, split_block
 _MOVED_COMMENT = "  # from a disabled line above"
 
 
-class Member(TypedDict):
+class HostsEntry(TypedDict):
     """What the file needs of a member's params."""
 
     name: str
@@ -21,7 +21,7 @@ class Member(TypedDict):
     aliases: list[str]
 
 
-def list_names(member: Member) -> list[str]:
+def list_names(member: HostsEntry) -> list[str]:
     """Return the member's name, its first part if it has dots, and its aliases. An address is not a name."""
     name = member["name"]
     names = [] if is_address(name) else [name, name.split(".", 1)[0]]
@@ -43,7 +43,7 @@ def list_needed_names(needs: Mapping[str, Mapping[str, Sequence[object]]]) -> li
     return sorted(entry for entry in entries if not is_address(entry))
 
 
-def build_rows(text: str, members: Sequence[Member]) -> list[str]:
+def build_rows(text: str, members: Sequence[HostsEntry]) -> list[str]:
     """Return one line for each member and address. Raises ValueError for an invalid address.
 
     A member that is in the block of ``text`` and not in this run keeps its lines.

@@ -137,7 +137,7 @@ class Memory(TypedDict):
     source: str
 
 
-class Member(TypedDict):
+class ClusterNode(TypedDict):
     """One node of the cluster."""
 
     host: str
@@ -173,7 +173,7 @@ class Files(TypedDict):
     #: at which the other nodes reach it; '' if that is not known
     address: str
     #: only for new files: the absent members, as the inventory declares them
-    absent: list[Member]
+    absent: list[ClusterNode]
     plugins: list[str]
     #: its data directories that are in RAM
     in_memory: list[str]
@@ -318,7 +318,7 @@ class Values(TypedDict):
     config: ConfigValues
     jvm: JvmValues
     #: as the inventory declares them
-    absent_members: list[Member]
+    absent_members: list[ClusterNode]
     #: the host names and addresses in the node's certificate
     names: list[str]
     #: why that certificate has to be issued

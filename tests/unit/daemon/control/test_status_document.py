@@ -9,7 +9,7 @@ from pathlib import Path
 
 from module_utils.daemon.config.model import Address, Configuration, Group, Key, KeyRing, Method, Settings, Ucast
 from module_utils.daemon.control.report import HostFacts, build_report
-from module_utils.daemon.core.node import Node
+from module_utils.daemon.core.node import CoreNode
 
 PAGE = Path(__file__).parents[4] / "docs/daemon/status.md"
 
@@ -23,7 +23,7 @@ def test_the_page_names_every_key() -> None:
     settings = Settings(nodes=("n1", "n2"), media=(Ucast("eth0", "10.0.0.2", 694),))
     group = Group("10.0.0.9", "n1", (Address("10.0.0.9", text="10.0.0.9"),))
     configuration = Configuration(settings, KeyRing(1, (Key(1, Method.SHA256, b"x"),)), (group,))
-    node = Node("n1", configuration, leftover_keys=frozenset(), now=0)
+    node = CoreNode("n1", configuration, leftover_keys=frozenset(), now=0)
     host = HostFacts(1, 1, "", "", [], {}, {}, {})
     status = build_report(node.snapshot(0), host)
     text, of_a_duplicate = PAGE.read_text(encoding="utf-8").split("| key of a duplicate |")

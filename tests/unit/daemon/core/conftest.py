@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 from module_utils.daemon.config.model import Configuration
 from module_utils.daemon.core import dialect_selection
-from module_utils.daemon.core.node import Node
+from module_utils.daemon.core.node import CoreNode
 from module_utils.daemon.protocol.clock import MS
 from module_utils.daemon.protocol.effects import Effects, Log, ReleaseGroup, Send, TakeGroup
 from module_utils.daemon.protocol.events import Command, GroupReport, MessageReceived, Stage, Tick
@@ -29,7 +29,7 @@ def build_event(peer: str, message: Message, **options: Any) -> MessageReceived:
     return MessageReceived(peer, message, "eth1", **options)
 
 
-def get_peer_state(node: Node, name: str) -> Any:
+def get_peer_state(node: CoreNode, name: str) -> Any:
     """A peer's status, or this node's own."""
     report: Any = node.snapshot(0)
     return {report["node"]: report["state"], **{peer["name"]: peer["state"] for peer in report["peers"]}}[name]
@@ -43,13 +43,13 @@ def list_codes(effects: Effects) -> list[str]:
     return [effect.code for effect in effects if isinstance(effect, Log)]
 
 
-def start_node(configuration: Configuration | None = None, name: str = "n1", **options: Any) -> Node:
-    node = Node(name, configuration or build_sample(), now=0, **options)
+def start_node(configuration: Configuration | None = None, name: str = "n1", **options: Any) -> CoreNode:
+    node = CoreNode(name, configuration or build_sample(), now=0, **options)
     node.start(0)
     return node
 
 
-def drive(node: Node, until: int) -> Effects:
+def drive(node: CoreNode, until: int) -> Effects:
     """Ticks at every deadline up to a moment; the host of the test starts and stops groups without delay."""
     effects: list[Any] = []
     pending: list[Any] = []
@@ -70,14 +70,14 @@ def drive(node: Node, until: int) -> Effects:
             return tuple(effects)
 
 
-def start_alone() -> Node:
+def start_alone() -> CoreNode:
     """n1, active, holding everything, its peer never heard."""
     node = start_node()
     drive(node, 2000 * MS)
     return node
 
 
-def start_pair(name: str = "n1", configuration: Configuration | None = None) -> Node:
+def start_pair(name: str = "n1", configuration: Configuration | None = None) -> CoreNode:
     """A node that is active beside a live native peer that holds both groups."""
     node = start_node(configuration, name)
     peer = "n2" if name == "n1" else "n1"
@@ -86,7 +86,7 @@ def start_pair(name: str = "n1", configuration: Configuration | None = None) -> 
 
 
 def build_holder_status(
-    node: Node, letter: str = "h", claim: int = 1, version: int = 1, echo: str = "", *, held_ms: int = 0
+    node: CoreNode, letter: str = "h", claim: int = 1, version: int = 1, echo: str = "", *, held_ms: int = 0
 ) -> Message:
     """A peer's status: it holds both groups and hears us. With ``held_ms``, it has noticed a conflict."""
     ids = node._dialect._views.ids.values()  # type: ignore[attr-defined]

@@ -10,7 +10,7 @@ import pytest
 from module_utils.daemon.config.model import DialectChoice
 from module_utils.daemon.core import dialect_selection
 from module_utils.daemon.core.context import Context
-from module_utils.daemon.core.node import Node
+from module_utils.daemon.core.node import CoreNode
 from module_utils.daemon.core.ownership import State
 from module_utils.daemon.protocol.clock import MS
 from module_utils.daemon.protocol.effects import BecameActive, Exit, PeerStatusChanged, TakeGroup
@@ -23,7 +23,7 @@ from simulator.samples import VIP, WEB, build_sample, build_sample_groups
 
 
 def test_the_first_statuses_are_init_and_up(kit: Any) -> None:
-    effects = Node("n1", build_sample(), now=0).start(0)
+    effects = CoreNode("n1", build_sample(), now=0).start(0)
     assert [message.get("st") for message in kit.list_sent(effects)] == ["init", "up"]
     first = kit.list_sent(effects)[0]
     assert [field.name for field in first] == ["t", "st", "dt", "protocol", "sf", "sv", "sd", "sm"]
@@ -31,7 +31,7 @@ def test_the_first_statuses_are_init_and_up(kit: Any) -> None:
 
 
 def test_a_classic_status_has_no_native_fields(kit: Any) -> None:
-    effects = Node("n1", build_sample(dialect=DialectChoice.CLASSIC), now=0).start(0)
+    effects = CoreNode("n1", build_sample(dialect=DialectChoice.CLASSIC), now=0).start(0)
     assert {field.name for message in kit.list_sent(effects) for field in message} == {"t", "st", "dt", "protocol"}
 
 

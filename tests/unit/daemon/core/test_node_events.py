@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from module_utils.daemon.config.model import Service
-from module_utils.daemon.core.node import Node
+from module_utils.daemon.core.node import CoreNode
 from module_utils.daemon.core.ownership import BrokenInvariant, State
 from module_utils.daemon.core.reload import Reloaded
 from module_utils.daemon.protocol.clock import MS
@@ -152,7 +152,7 @@ def test_a_paused_holder_yields_to_its_successor_before_it_speaks(kit: Any) -> N
 
 
 def test_leftovers_are_swept_when_a_peer_holds(kit: Any) -> None:
-    node = Node("n1", build_sample(), leftover_keys=frozenset({VIP}), now=0)
+    node = CoreNode("n1", build_sample(), leftover_keys=frozenset({VIP}), now=0)
     assert "group-found" in kit.list_codes(node.start(0))
     effects = node.handle(kit.build_event("n2", kit.build_holder_status(node)), MS)
     assert ReleaseGroup(VIP) in effects
@@ -201,7 +201,7 @@ def test_reload_releases_what_vanished_and_starts_what_is_new_in_a_group(kit: An
 
 def test_mistakes_of_the_caller_are_noticed(kit: Any) -> None:
     with pytest.raises(BrokenInvariant):
-        Node("unknown", build_sample(), now=0)
+        CoreNode("unknown", build_sample(), now=0)
     node = kit.start_node()
     with pytest.raises(BrokenInvariant):
         node.start(1)

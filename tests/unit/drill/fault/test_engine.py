@@ -15,8 +15,8 @@ import pytest
 from module_utils.drill.fault import actions, engine, heal_timer, procfs, record
 from module_utils.drill.fault.model import (
     FaultError,
-    Plan,
-    ValidationError,
+    FaultPlan,
+    FaultRefusedError,
     build_hook_step,
     build_remove_step,
     build_run_step,
@@ -82,7 +82,7 @@ def test_a_second_healing_changes_nothing(
 ) -> None:
     path = tmp_path / "count"
     counting = build_run_step(["sh", "-c", f"echo healed >> {path}"])
-    use_plan(monkeypatch, Plan("x", (build_run_step(["true"]),), (counting,)))
+    use_plan(monkeypatch, FaultPlan("x", (build_run_step(["true"]),), (counting,)))
     actions.start_fault(build_arguments(), state_dir, False)
     assert engine.heal_fault(state_dir, "a", by="operator")[0]
     changed, entry = engine.heal_fault(state_dir, "a", by="switch")
@@ -111,7 +111,7 @@ def test_check_mode_says_the_same_and_does_nothing(state_dir: StateDirectory, vi
     assert f"n1: {reply['words']}" in reply["diff"]["after"]
     assert not is_stopped(victim)
     assert not os.path.exists(state_dir.path)
-    with pytest.raises(ValidationError, match="Set confirm"):
+    with pytest.raises(FaultRefusedError, match="Set confirm"):
         actions.start_fault(build_arguments(confirm=False), state_dir, True)
 
 
@@ -119,14 +119,14 @@ def test_the_same_id_is_refused_while_in_force_and_free_afterwards(
     state_dir: StateDirectory, victim: dict[str, Any]
 ) -> None:
     actions.start_fault(build_arguments(), state_dir, False)
-    with pytest.raises(ValidationError, match="Fault a is in force already"):
+    with pytest.raises(FaultRefusedError, match="Fault a is in force already"):
         actions.start_fault(build_arguments(), state_dir, False)
     actions.heal_faults({"id": None}, state_dir, False)
     actions.start_fault(build_arguments(), state_dir, False)
     assert actions.heal_faults({"id": None}, state_dir, False)["healed"] == ["a"]
 
 
-def use_plan(monkeypatch: pytest.MonkeyPatch, plan: Plan) -> None:
+def use_plan(monkeypatch: pytest.MonkeyPatch, plan: FaultPlan) -> None:
     """Let every fault have this plan."""
     kind = engine.KINDS["freeze"]
     fake_kind = type(kind)("freeze", kind.options, lambda _arguments, _facts: plan)
@@ -136,7 +136,8 @@ def use_plan(monkeypatch: pytest.MonkeyPatch, plan: Plan) -> None:
 def test_half_a_fault_is_healed(state_dir: StateDirectory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     path = str(tmp_path / "half")
     use_plan(
-        monkeypatch, Plan("x", (build_write_step(path, "x"), build_run_step(["false"])), (build_remove_step(path),))
+        monkeypatch,
+        FaultPlan("x", (build_write_step(path, "x"), build_run_step(["false"])), (build_remove_step(path),)),
     )
     with pytest.raises(FaultError, match=r"run false: exit code 1; healed$"):
         actions.start_fault(build_arguments(), state_dir, False)
@@ -148,7 +149,7 @@ def test_without_a_timer_nothing_is_broken(
     state_dir: StateDirectory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     path = str(tmp_path / "broken")
-    use_plan(monkeypatch, Plan("x", (build_write_step(path, "x"),), (build_remove_step(path),)))
+    use_plan(monkeypatch, FaultPlan("x", (build_write_step(path, "x"),), (build_remove_step(path),)))
 
     def refuse(*_arguments: Any) -> dict[str, Any]:
         raise FaultError("the auto-heal timer does not start, so nothing was broken")
@@ -163,7 +164,7 @@ def test_without_a_timer_nothing_is_broken(
 def test_the_timer_is_armed_before_the_first_step(
     state_dir: StateDirectory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    use_plan(monkeypatch, Plan("x", (build_run_step(["true"]),), (build_remove_step(str(tmp_path / "none")),)))
+    use_plan(monkeypatch, FaultPlan("x", (build_run_step(["true"]),), (build_remove_step(str(tmp_path / "none")),)))
     seen = []
 
     def observe_step(step: dict[str, Any]) -> None:
@@ -193,7 +194,8 @@ def test_what_cannot_be_healed_stays_known_and_the_rest_is_healed(
     path = tmp_path / "rest"
     path.write_text("")
     use_plan(
-        monkeypatch, Plan("x", (build_run_step(["true"]),), (build_run_step(["false"]), build_remove_step(str(path))))
+        monkeypatch,
+        FaultPlan("x", (build_run_step(["true"]),), (build_run_step(["false"]), build_remove_step(str(path)))),
     )
     actions.start_fault(build_arguments(), state_dir, False)
     with pytest.raises(actions.HealError, match="fault a is not healed: run false") as caught:
@@ -219,7 +221,7 @@ def test_what_cannot_be_healed_stays_known_and_the_rest_is_healed(
 def test_a_hook_may_print_the_time_of_the_fault(
     state_dir: StateDirectory, monkeypatch: pytest.MonkeyPatch, output: str, expected_ns: int
 ) -> None:
-    use_plan(monkeypatch, Plan("x", (build_hook_step(["echo", output], {}, 10),), is_instant=False))
+    use_plan(monkeypatch, FaultPlan("x", (build_hook_step(["echo", output], {}, 10),), is_instant=False))
     reply = actions.start_fault(build_arguments(), state_dir, False)
     assert (reply["t0"]["wall_ns"], reply["uncertainty_ns"]) == (expected_ns, 0)
 
@@ -228,7 +230,7 @@ def test_a_hook_may_print_the_time_of_the_fault(
 def test_without_a_time_from_the_hook_its_run_time_is_the_uncertainty(
     state_dir: StateDirectory, monkeypatch: pytest.MonkeyPatch, output: str
 ) -> None:
-    use_plan(monkeypatch, Plan("x", (build_hook_step(["echo", output], {}, 10),), is_instant=False))
+    use_plan(monkeypatch, FaultPlan("x", (build_hook_step(["echo", output], {}, 10),), is_instant=False))
     reply = actions.start_fault(build_arguments(), state_dir, False)
     assert reply["uncertainty_ns"] > 0
     # The middle, with as much to either side.
@@ -237,7 +239,7 @@ def test_without_a_time_from_the_hook_its_run_time_is_the_uncertainty(
 
 def test_a_hooks_secrets_are_private_and_forgotten(state_dir: StateDirectory, monkeypatch: pytest.MonkeyPatch) -> None:
     step = build_hook_step(["true"], {"PASSWORD": "quirk"}, 10)
-    use_plan(monkeypatch, Plan("x", (step,), (step,), is_instant=False))
+    use_plan(monkeypatch, FaultPlan("x", (step,), (step,), is_instant=False))
     actions.start_fault(build_arguments(hook_environment={"PASSWORD": "quirk"}), state_dir, False)
     path = os.path.join(state_dir.path, "a.json")
     assert "quirk" in Path(path).read_text()
@@ -251,7 +253,7 @@ def test_the_error_of_a_hook_shows_none_of_its_variables(
     state_dir: StateDirectory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     step = build_hook_step(["sh", "-c", 'echo "refused: $PASSWORD"; exit 3'], {"PASSWORD": "quirk", "PORT": "3"}, 10)
-    use_plan(monkeypatch, Plan("x", (step,), is_instant=False))
+    use_plan(monkeypatch, FaultPlan("x", (step,), is_instant=False))
     with pytest.raises(FaultError, match=r"exit code 3: refused: \*\*\*") as error:
         actions.start_fault(build_arguments(), state_dir, False)
     assert "quirk" not in str(error.value)
@@ -288,7 +290,7 @@ def test_a_directory_open_to_others_is_not_trusted(tmp_path: Path, victim: dict[
 
 def test_old_faults_are_forgotten(state_dir: StateDirectory, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(record, "KEPT", 2)
-    use_plan(monkeypatch, Plan("x", (build_run_step(["true"]),)))
+    use_plan(monkeypatch, FaultPlan("x", (build_run_step(["true"]),)))
     for number in range(5):
         actions.start_fault(build_arguments(id=f"f{number}"), state_dir, False)
     assert [fault["id"] for fault in engine.list_faults(state_dir)] == ["f2", "f3", "f4"]
@@ -318,7 +320,7 @@ def test_a_fault_of_a_drill_leaves_no_file(
 def test_the_recovery_runs_unless_the_caller_heals_its_own_fault(
     fault_id: str | None, expected: bool, state_dir: StateDirectory, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    use_plan(monkeypatch, Plan("x", (build_run_step(["true"]),)))
+    use_plan(monkeypatch, FaultPlan("x", (build_run_step(["true"]),)))
     assert actions.start_fault(build_arguments(recovery_command=f"touch {tmp_path}/done; false"), state_dir, False)[
         "heals"
     ]
@@ -332,7 +334,9 @@ def test_if_start_and_heal_both_fail_a_timer_tries_again(
 ) -> None:
     can_heal = tmp_path / "can-heal"
     can_heal.touch()
-    use_plan(monkeypatch, Plan("x", (build_run_step(["false"]),), (build_run_step(["test", "-e", str(can_heal)]),)))
+    use_plan(
+        monkeypatch, FaultPlan("x", (build_run_step(["false"]),), (build_run_step(["test", "-e", str(can_heal)]),))
+    )
     execute_step = engine.execute_step
 
     def execute_slowly(step: Any) -> Any:

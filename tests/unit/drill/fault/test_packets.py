@@ -7,17 +7,17 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from module_utils.drill.fault.model import Kind, Plan, ValidationError
+from module_utils.drill.fault.model import FaultPlan, FaultRefusedError, Kind
 from module_utils.drill.fault.packets import CUT, ICMP_DROP, LOSS
 
 FACTS: dict[str, Any] = {"devices": ["lo", "eth0", "eth1"], "egress": True, "nft": True, "connection": {}}
 
 
-def plan_fault(kind: Kind, facts: dict[str, Any] | None = None, **arguments: Any) -> Plan:
+def plan_fault(kind: Kind, facts: dict[str, Any] | None = None, **arguments: Any) -> FaultPlan:
     return kind.plan({"id": "a-1.b", **arguments}, {**FACTS, **(facts or {})})
 
 
-def list_rules(plan: Plan) -> list[str]:
+def list_rules(plan: FaultPlan) -> list[str]:
     return [line.strip() for line in plan.diff_text.splitlines() if line.startswith("    ") and "drop" in line]
 
 
@@ -85,7 +85,7 @@ def test_total_loss_needs_no_random_number() -> None:
 
 @pytest.mark.parametrize("percent", [0, 101, -5])
 def test_a_percentage_has_bounds(percent: int) -> None:
-    with pytest.raises(ValidationError, match="between 1 and 100"):
+    with pytest.raises(FaultRefusedError, match="between 1 and 100"):
         plan_fault(LOSS, percent=percent)
 
 
@@ -132,10 +132,10 @@ def test_a_cut_from_the_controller_is_delayed(direction: str) -> None:
     ],
 )
 def test_invalid_options_are_refused(arguments: dict[str, Any], words: str) -> None:
-    with pytest.raises(ValidationError, match=words):
+    with pytest.raises(FaultRefusedError, match=words):
         plan_fault(CUT, **arguments)
 
 
 def test_without_nft_nothing_is_cut() -> None:
-    with pytest.raises(ValidationError, match="install the package nftables"):
+    with pytest.raises(FaultRefusedError, match="install the package nftables"):
         plan_fault(CUT, {"nft": False}, peers=["192.0.2.2"])

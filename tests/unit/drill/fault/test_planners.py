@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from module_utils.drill.fault.interfaces import parse_restorable_routes
 from module_utils.drill.fault.kinds import KINDS
-from module_utils.drill.fault.model import Plan, ValidationError
+from module_utils.drill.fault.model import FaultPlan, FaultRefusedError
 
 MIB = 1024 * 1024
 MAIN = {"pid": 100, "started": 5, "command": "nginx: master"}
@@ -18,7 +18,7 @@ UNIT = {"load": "loaded", "active": "active", "main": MAIN, "all": [MAIN, WORKER
 STATE_DIR = {"directory": "/run/f", "manager": "systemd", "python": "/usr/bin/python3", "program": "/run/f/a.pyz"}
 
 
-def plan_fault(kind: str, facts: dict[str, Any], **arguments: Any) -> Plan:
+def plan_fault(kind: str, facts: dict[str, Any], **arguments: Any) -> FaultPlan:
     all_arguments = {"id": "a", "target": "n1", "max_seconds": 60.0, **arguments}
     KINDS[kind].list_queries(all_arguments)
     return KINDS[kind].plan(all_arguments, facts)
@@ -84,7 +84,7 @@ def test_a_started_service_ends_the_stop() -> None:
     ],
 )
 def test_what_does_not_run_is_not_broken(kind: str, state: dict[str, Any], words: str) -> None:
-    with pytest.raises(ValidationError, match=words):
+    with pytest.raises(FaultRefusedError, match=words):
         plan_fault(kind, {"unit": {**UNIT, **state}, "library": "x"}, unit="nginx")
 
 
@@ -99,29 +99,29 @@ def test_kill_selects_the_main_process_or_all() -> None:
 
 def test_a_pattern_is_bounded() -> None:
     with pytest.raises(
-        ValidationError, match=r"finds 2 processes, limit allows 1: 100 nginx: master, 101 nginx: worker"
+        FaultRefusedError, match=r"finds 2 processes, limit allows 1: 100 nginx: master, 101 nginx: worker"
     ):
         plan_fault("process_kill", {"matches": [MAIN, WORKER]}, pattern="nginx")
     plan = plan_fault("process_kill", {"matches": [MAIN, WORKER]}, pattern="nginx", limit=2)
     assert len(plan.start[0]["processes"]) == 2
-    with pytest.raises(ValidationError, match="finds no process"):
+    with pytest.raises(FaultRefusedError, match="finds no process"):
         plan_fault("process_kill", {"matches": []}, pattern="nginx")
 
 
 @pytest.mark.parametrize("arguments", [{}, {"unit": "x", "pattern": "y"}])
 def test_unit_or_pattern_but_not_both(arguments: dict[str, Any]) -> None:
-    with pytest.raises(ValidationError, match="exactly one of"):
+    with pytest.raises(FaultRefusedError, match="exactly one of"):
         plan_fault("process_kill", {}, **arguments)
 
 
 def test_an_invalid_pattern_is_refused() -> None:
-    with pytest.raises(ValidationError, match="not a regular expression"):
+    with pytest.raises(FaultRefusedError, match="not a regular expression"):
         plan_fault("freeze", {}, pattern="(")
 
 
 @pytest.mark.parametrize("kind", ["process_kill", "freeze"])
 def test_process_1_is_never_touched(kind: str) -> None:
-    with pytest.raises(ValidationError, match="Process 1"):
+    with pytest.raises(FaultRefusedError, match="Process 1"):
         plan_fault(kind, {"matches": [{"pid": 1, "started": 1, "command": "init"}]}, pattern="init")
 
 
@@ -143,7 +143,7 @@ def test_freeze_by_control_group_where_there_is_one() -> None:
         ("/sys/fs/cgroup/x/cgroup.freeze", "0"),
     ]
     assert plan_fault("freeze", facts, unit="nginx", method="signal").start[0]["do"] == "signal"
-    with pytest.raises(ValidationError, match="use method signal"):
+    with pytest.raises(FaultRefusedError, match="use method signal"):
         plan_fault("freeze", {"unit": UNIT}, unit="nginx", method="cgroup")
 
 
@@ -256,7 +256,7 @@ def test_ansibles_own_interface_goes_down_after_the_answer() -> None:
     ],
 )
 def test_an_unsuitable_interface_is_refused(interface: str, changes: dict[str, Any], words: str) -> None:
-    with pytest.raises(ValidationError, match=words):
+    with pytest.raises(FaultRefusedError, match=words):
         plan_fault("nic_down", {"interface": {**INTERFACE, **changes}, "connection": {}}, interface=interface)
 
 
@@ -275,7 +275,7 @@ def test_busy_processes_are_bounded_in_number_and_time() -> None:
     assert "--property=RuntimeMaxSec=60" in command
     assert command.endswith("/usr/bin/python3 -I /run/f/a.pyz busy 16 60")
     assert describe_steps(plan.heal) == ["systemctl stop steadfast-fault-a-busy.service"]
-    with pytest.raises(ValidationError, match="between 1 and 128"):
+    with pytest.raises(FaultRefusedError, match="between 1 and 128"):
         plan_fault("cpu", {"cpus": 2, "state_dir": STATE_DIR}, workers=129)
 
 
@@ -287,7 +287,7 @@ def test_busy_processes_without_systemd_are_a_group() -> None:
 SPACE = {"directory": True, "holds_state": False, "is_root": False, "free": 1000 * MIB}
 
 
-def plan_disk_full(space: dict[str, Any] | None = None, **arguments: Any) -> Plan:
+def plan_disk_full(space: dict[str, Any] | None = None, **arguments: Any) -> FaultPlan:
     return plan_fault(
         "disk_full", {"space": {**SPACE, **(space or {})}, "state_dir": STATE_DIR}, path="/srv/", **arguments
     )
@@ -312,7 +312,7 @@ def test_a_disk_is_filled_up_to_its_reserve() -> None:
     ],
 )
 def test_a_disk_that_must_not_be_filled(space: dict[str, Any], arguments: dict[str, Any], words: str) -> None:
-    with pytest.raises(ValidationError, match=words):
+    with pytest.raises(FaultRefusedError, match=words):
         plan_disk_full(space, **arguments)
 
 
@@ -338,7 +338,7 @@ def test_a_clock_shift_stops_time_sync_and_healing_restores_the_time() -> None:
     ],
 )
 def test_a_clock_that_must_not_be_stepped(changes: dict[str, Any], shift: int, words: str) -> None:
-    with pytest.raises(ValidationError, match=words):
+    with pytest.raises(FaultRefusedError, match=words):
         plan_fault("clock", {"clock": {**CLOCK, **changes}, "running": []}, shift_ms=shift)
 
 
@@ -353,9 +353,9 @@ def test_one_services_clock_is_prepared_then_stepped() -> None:
     facts = {"unit": UNIT, "environment": {"FAKETIME_TIMESTAMP_FILE": "/run/steadfast-clock/nginx.service"}}
     plan = plan_fault("clock", facts, unit="nginx", shift_ms=-1500)
     assert [step["text"] for step in (*plan.start, *plan.heal)] == ["-1.500\n", "+0\n"]
-    with pytest.raises(ValidationError, match="clock_prepare first"):
+    with pytest.raises(FaultRefusedError, match="clock_prepare first"):
         plan_fault("clock", {**facts, "environment": {}}, unit="nginx", shift_ms=1)
-    with pytest.raises(ValidationError, match="install the package libfaketime"):
+    with pytest.raises(FaultRefusedError, match="install the package libfaketime"):
         plan_fault("clock_prepare", {"unit": UNIT, "library": ""}, unit="nginx")
 
 

@@ -22,10 +22,10 @@ from rule_examples.elasticsearch import build_sound
 SERVER = Server("", "/opt/es", "/opt/es/config", pid=1)
 
 
-def locate(monkeypatch: pytest.MonkeyPatch, directory: Path, *servers: Server) -> local.Node:
+def locate(monkeypatch: pytest.MonkeyPatch, directory: Path, *servers: Server) -> local.LocalNode:
     monkeypatch.setattr(local, "find_servers", lambda _host: servers)
     service = Service(service_user="root", unit_dir=str(directory), work_dir=str(directory))
-    return local.locate_node(local.Node(lambda _command: (0, "", ""), service=service), SERVER.config_dir)
+    return local.locate_node(local.LocalNode(lambda _command: (0, "", ""), service=service), SERVER.config_dir)
 
 
 def test_the_role_takes_only_the_server_of_its_variables(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:

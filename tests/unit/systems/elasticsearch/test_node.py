@@ -22,7 +22,7 @@ from module_utils.systems.elasticsearch.config import certificate
 from module_utils.systems.elasticsearch.config.parser import parse_settings
 from module_utils.systems.elasticsearch.config.service import Service
 from module_utils.systems.elasticsearch.read import local
-from module_utils.systems.elasticsearch.read.local import Node
+from module_utils.systems.elasticsearch.read.local import LocalNode
 
 UNIT = "elasticsearch.service"
 TOOLS = {
@@ -44,8 +44,8 @@ class FakeMachine:
         self.service = Service(unit_dir=str(root), work_dir=str(root / "work"), runtime_dir=str(root / "run"))
         self.properties = "ActiveState=inactive"
 
-    def read_node(self) -> Node:
-        return Node(self.run, service=self.service)
+    def read_node(self) -> LocalNode:
+        return LocalNode(self.run, service=self.service)
 
     def run(
         self, command: list[str], data: str | None = None, cwd: str | None = None, **_options: object

@@ -13,7 +13,7 @@ from elasticsearch_world import SECURED, TLS, FakeCluster
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch.change import pkcs12
 from module_utils.systems.elasticsearch.config import certificate
-from module_utils.systems.elasticsearch.read.local import Node
+from module_utils.systems.elasticsearch.read.local import LocalNode
 
 KEYS, TRUST, CA = (f"/etc/elasticsearch/certs/{name}" for name in ("keys.p12", "trust.p12", "ca.crt"))
 HTTP = "xpack.security.http.ssl."
@@ -88,25 +88,25 @@ def make_config(directory: Path, *options: str, password: str = "horse", days: i
 @pytest.mark.parametrize(("options", "password"), [([], "horse"), ([], ""), (["-legacy"], "horse")])
 def test_the_ca_for_clients_is_taken_from_the_file(tmp_path: Path, options: list[str], password: str) -> None:
     config = make_config(tmp_path, *options, password=password)
-    findings = pkcs12.check_stores(Node(run), config)
+    findings = pkcs12.check_stores(LocalNode(run), config)
     assert findings == ([], [])
-    assert pkcs12.read_http_ca(Node(run), config) == (tmp_path / "ca.crt").read_text()
+    assert pkcs12.read_http_ca(LocalNode(run), config) == (tmp_path / "ca.crt").read_text()
     config["settings"][f"{HTTP}certificate_authorities"] = ["ca.crt"]
-    assert pkcs12.read_http_ca(Node(run), config) == ""
+    assert pkcs12.read_http_ca(LocalNode(run), config) == ""
 
 
 def test_a_wrong_password_is_an_error_that_does_not_show_it(tmp_path: Path) -> None:
     config = make_config(tmp_path)
     config["keystore"][f"{HTTP}keystore.secure_password"] = "another horse"
-    assert pkcs12.check_stores(Node(run), config)[0] == [
+    assert pkcs12.check_stores(LocalNode(run), config)[0] == [
         f"the password of {tmp_path}/http.p12 is wrong. Correct keystore_password in elasticsearch_http_tls"
     ]
 
 
 def test_what_expires_or_cannot_be_read_gets_a_warning(tmp_path: Path) -> None:
     config = make_config(tmp_path, days=29)
-    assert "expires within 30 days" in "".join(pkcs12.check_stores(Node(run), config)[1])
+    assert "expires within 30 days" in "".join(pkcs12.check_stores(LocalNode(run), config)[1])
     config["keystore"] = {}
-    assert "its password is not declared" in "".join(pkcs12.check_stores(Node(run), config)[1])
+    assert "its password is not declared" in "".join(pkcs12.check_stores(LocalNode(run), config)[1])
     (tmp_path / "http.p12").unlink()
-    assert "does not exist" in "".join(pkcs12.check_stores(Node(run), config)[1])
+    assert "does not exist" in "".join(pkcs12.check_stores(LocalNode(run), config)[1])

@@ -21,7 +21,7 @@ from module_utils.systems.elasticsearch.config.generated import extract_password
 from module_utils.systems.elasticsearch.config.protection import OPEN_WARNING
 from module_utils.systems.elasticsearch.config.service import Service
 from module_utils.systems.elasticsearch.config.settings import HTTP_TLS, SECURITY, TLS
-from module_utils.systems.elasticsearch.read.local import Node
+from module_utils.systems.elasticsearch.read.local import LocalNode
 from module_utils.systems.elasticsearch.read.secrets import read_secrets
 
 NEW: dict[str, Any] = {**STOPPED, "settings": {}, "joined": "", "version": "", "secrets": NO_SECRETS}
@@ -122,10 +122,10 @@ def test_a_file_that_cannot_be_used_is_not_taken_for_an_empty_one(text: str, err
 @pytest.fixture
 def node(tmp_path: Path) -> Any:
     with mock.patch.object(Service, "secrets_dir", str(tmp_path / "secrets")):
-        yield Node(mock.Mock())
+        yield LocalNode(mock.Mock())
 
 
-def test_the_secrets_are_made_once_and_only_their_owner_can_read_them(node: Node) -> None:
+def test_the_secrets_are_made_once_and_only_their_owner_can_read_them(node: LocalNode) -> None:
     config = build_new().build_cluster().configs["es1"]
     assert secrets.generate_secrets(node, config, "")
     assert not secrets.generate_secrets(node, config, "")
@@ -140,7 +140,7 @@ def test_the_secrets_are_made_once_and_only_their_owner_can_read_them(node: Node
     }
 
 
-def test_an_interrupted_rotation_keeps_the_password_that_works(node: Node) -> None:
+def test_an_interrupted_rotation_keeps_the_password_that_works(node: LocalNode) -> None:
     config = build_new().build_cluster().configs["es1"]
     secrets.generate_secrets(node, config, "")
     first = read_secrets(node.service)["password"]
@@ -149,7 +149,7 @@ def test_an_interrupted_rotation_keeps_the_password_that_works(node: Node) -> No
         assert read_secrets(node.service)["password"] != read_secrets(node.service)["former"] == first
 
 
-def test_nodes_of_two_neighbouring_stages_trust_each_other(node: Node, tmp_path: Path) -> None:
+def test_nodes_of_two_neighbouring_stages_trust_each_other(node: LocalNode, tmp_path: Path) -> None:
     def is_trusted(texts: list[str], other: list[str]) -> bool:
         (tmp_path / "trusted").write_text(other[0])
         command = ["openssl", "verify", "-x509_strict", "-CAfile", str(tmp_path / "trusted")]

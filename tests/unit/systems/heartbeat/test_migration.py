@@ -21,7 +21,7 @@ from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Cluster
 from module_utils.systems.heartbeat.change.migration import compatibility
 from module_utils.systems.heartbeat.change.migration import node as node_module
-from module_utils.systems.heartbeat.change.migration.node import LINUX_HA, OURS, Node, View
+from module_utils.systems.heartbeat.change.migration.node import LINUX_HA, OURS, MigratingNode, View
 from module_utils.systems.heartbeat.change.migration.plan import is_migration, plan_migration
 from module_utils.systems.heartbeat.change.migration.validate import add_migration
 from module_utils.systems.heartbeat.read import linux_ha
@@ -84,7 +84,7 @@ class Pair:
 @pytest.fixture
 def pair(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Pair:
     new_pair = Pair(tmp_path)
-    monkeypatch.setattr(Node, "read_view", lambda self: new_pair.views[self.node])
+    monkeypatch.setattr(MigratingNode, "read_view", lambda self: new_pair.views[self.node])
     monkeypatch.setattr(linux_ha, "_SOCKET", str(tmp_path / "register"))
     monkeypatch.setattr(linux_ha, "_UNITS", [str(tmp_path)])
     monkeypatch.setattr(compatibility, "check_rollback", lambda *_files: [])
@@ -248,7 +248,7 @@ def test_word_and_addresses_of_linux_ha_have_to_agree(
     assert linux_ha.is_held(pair.configuration().groups[0], "n1", word, present, is_legacy) is is_held
 
 
-def make_holder(pair: Pair, commands: list[str], after: list[View]) -> Node:
+def make_holder(pair: Pair, commands: list[str], after: list[View]) -> MigratingNode:
     """n1 on a virtual clock. After each command it has the next of these views."""
     slept: list[float] = []
 
@@ -257,7 +257,7 @@ def make_holder(pair: Pair, commands: list[str], after: list[View]) -> Node:
         pair.views["n1"] = after.pop(0)
         return 0, "", ""
 
-    return Node(run, dict, pair.configuration(), "n1", 60, lambda: sum(slept), slept.append)
+    return MigratingNode(run, dict, pair.configuration(), "n1", 60, lambda: sum(slept), slept.append)
 
 
 def test_a_lost_order_is_repeated_but_not_for_ever(pair: Pair) -> None:
@@ -296,7 +296,9 @@ def test_the_gate_waits_for_a_failback_whose_services_stop_slowly(pair: Pair, st
     for task in yaml.safe_load((ROLE / "tasks/migrate_wait.yml").read_text())[0]["block"]:
         name = "n2" if "delegate_to" in task else "n1"
         arguments = task["steadfast.ha.heartbeat_migration"]
-        node = Node(lambda _command: (0, "", ""), dict, pair.configuration(), name, 60, lambda: sum(slept), sleep)
+        node = MigratingNode(
+            lambda _command: (0, "", ""), dict, pair.configuration(), name, 60, lambda: sum(slept), sleep
+        )
         step = {"join": node.wait_joined, "wait": node.wait}[arguments.pop("step")]
         seen = step(**{key: NativeEnvironment().from_string(text).render(variables) for key, text in arguments.items()})
         variables[task.get("register")] = {"groups": seen.list_held()}

@@ -16,7 +16,7 @@ from heartbeat_pair import GROUP, KEY, VIP, Pair
 from module_utils.catalogue.finding import Finding
 from module_utils.catalogue.rule import apply_rules
 from module_utils.host import network
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.pipeline.planning.policy import list_acceptable
 from module_utils.systems.heartbeat.read import state
@@ -320,10 +320,10 @@ def test_a_state_is_read_until_it_is_healthy() -> None:
     def run(_command: Any) -> tuple[int, str, str]:
         return 0, "", ""
 
-    assert state.read_state(Node(run), ask, Expected())["problems"] == ["no daemon listens"]
-    settled = state.read_state(Node(run), ask, Expected(configuration_hash="2"), wait_s=60)
+    assert state.read_state(Inspector(run), ask, Expected())["problems"] == ["no daemon listens"]
+    settled = state.read_state(Inspector(run), ask, Expected(configuration_hash="2"), wait_s=60)
     assert (settled["running"], settled["problems"]) == (True, [])
-    assert state.read_state(Node(run), ask, Expected(configuration_hash="3"))["problems"]
+    assert state.read_state(Inspector(run), ask, Expected(configuration_hash="3"))["problems"]
 
 
 @pytest.mark.parametrize(("failback_in_ms", "remaining"), [(5000, None), (90000, 90000)])
@@ -332,7 +332,9 @@ def test_a_failback_is_waited_for_if_it_is_due_in_time(failback_in_ms: int, rema
     answers = iter(
         [{**healthy, "groups": [{**group, "failback_in_ms": failback_in_ms} for group in healthy["groups"]]}]
     )
-    read = state.read_state(Node(lambda _command: (0, "", "")), lambda _request: next(answers, healthy), Expected(), 60)
+    read = state.read_state(
+        Inspector(lambda _command: (0, "", "")), lambda _request: next(answers, healthy), Expected(), 60
+    )
     assert read["status"]["groups"][0].get("failback_in_ms") == remaining
 
 

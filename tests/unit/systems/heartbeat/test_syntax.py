@@ -31,7 +31,7 @@ NODES = {
 
 def list_link_lines(link: dict[str, Any], nodes: Any = NODES, members: str = "ab", moving: Any = ()) -> list[str]:
     """Return device and peer address of each line that host a gets for a link."""
-    me, *peers = (links.Member(name, **nodes[name]) for name in members)
+    me, *peers = (links.LinkedMember(name, **nodes[name]) for name in members)
     entry: Any = {"type": "ucast", **link}
     [computed] = links.compute_links([entry], me, peers, moving)
     return [f"{computed['device']} {address}" for address in computed["peer_addresses"]] or [computed["device"]]

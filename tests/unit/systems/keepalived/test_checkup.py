@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from checkup_world import judge_states, list_firing
 from keepalived_group import PATH, Group
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.host.listeners import build_offer
 from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.systems.keepalived.adopt.variables import adopt_cluster
@@ -141,7 +141,7 @@ def test_a_script_that_is_there_and_cannot_run(tmp_path: Path, first_line: str, 
 def test_routes_have_to_lead_to_the_same_networks() -> None:
     def read_shared(route: str) -> dict[str, str]:
         text = TEXT.replace("track_script", f"virtual_routes {{\n{route}\n}}\ntrack_script")
-        files = describe_files(Node(None), parse_config(text, PATH, "n1", lambda _pattern: {}), Header())
+        files = describe_files(Inspector(None), parse_config(text, PATH, "n1", lambda _pattern: {}), Header())
         return {name: line["value"] for name, line in files["shared"].items()}
 
     assert read_shared("10.1.0.0/16 dev eth0") == read_shared("10.1.0.0/16 dev bond0") != read_shared("10.2.0.0/16")

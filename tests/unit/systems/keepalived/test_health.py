@@ -12,7 +12,7 @@ import pytest
 from checkup_world import judge_states
 from keepalived_group import PATH, VIP, make_idle
 from module_utils.catalogue.output import format_findings
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.host.process import HostError
 from module_utils.systems.keepalived.config import options
 from module_utils.systems.keepalived.read import dump, state
@@ -78,7 +78,7 @@ def test_the_daemon_is_asked_whatever_its_file_says(
     monkeypatch.setattr(state.network, "resolve_neighbours", lambda *_arguments: {})
     unit = "Id=keepalived.service\nActiveState=active\nMainPID=4194304\n"
     result = state.read_state(
-        Node(lambda command: (0, unit if command[0] == "systemctl" else "", "")),
+        Inspector(lambda command: (0, unit if command[0] == "systemctl" else "", "")),
         state.Daemon("keepalived.service", str(tmp_path)),
     )
     assert (result["held_here"], result["running"]) == (held, is_running)
@@ -217,7 +217,7 @@ def test_only_a_slow_master_gets_the_long_wait(
     monkeypatch.setattr(state.network, "resolve_neighbours", resolve)
     unit = "Id=keepalived.service\nActiveState=active\nMainPID=4194304\n"
     result = state.read_state(
-        Node(lambda command: (0, unit if command[0] == "systemctl" else "", "")),
+        Inspector(lambda command: (0, unit if command[0] == "systemctl" else "", "")),
         state.Daemon("keepalived.service", str(tmp_path)),
     )
     assert (result["problems"], timeouts) == ([], waits)

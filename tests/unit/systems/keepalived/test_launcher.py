@@ -155,5 +155,5 @@ def test_the_checks_of_an_interrupted_trial_count_as_not_checked(
     group = Group(2).start()
     monkeypatch.setattr(state, "TRIAL_FILE", str(tmp_path))
     node: Any = group.states["n2"]
-    state._add_checks(node, parse(group.running["n2"]), dump.Details(["arp_check_web"], {}, {}))
+    state._add_checks(node, parse(group.running["n2"]), dump.DataDump(["arp_check_web"], {}, {}))
     assert node["not_checked"] == ["a run has not seen the result of its new checks. Run the playbook again"]

@@ -16,14 +16,14 @@ from module_utils.drill.profile import Bound, Effect
 from module_utils.pipeline.operations.lock import is_held
 from module_utils.programs.packing import pack_program
 from module_utils.programs.sources import collect_sources
-from module_utils.systems.redis_cluster.change.handover.choice import (
+from module_utils.systems.redis_cluster.config.entries import HANDOVER_MODULE
+from module_utils.systems.redis_cluster.config.replies import parse_nodes
+from module_utils.systems.redis_cluster.programs.handover.choice import (
     Status,
     choose_failback,
     list_electable,
     parse_status,
 )
-from module_utils.systems.redis_cluster.config.entries import HANDOVER_MODULE
-from module_utils.systems.redis_cluster.config.replies import parse_nodes
 from module_utils.systems.redis_cluster.verbs.drill import compute_bounds
 from redis_servers import NODES, Servers
 

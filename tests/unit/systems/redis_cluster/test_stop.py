@@ -11,12 +11,12 @@ from pathlib import Path
 from typing import Optional
 
 import pytest
-from module_utils.systems.redis_cluster.change.handover.by_hand import FailoverDetector
-from module_utils.systems.redis_cluster.change.handover.limit import read_stop_limit_s
-from module_utils.systems.redis_cluster.change.handover.master import Instance, taking_turns
-from module_utils.systems.redis_cluster.change.handover.progress import Progress, Replica, Sync
 from module_utils.systems.redis_cluster.config.hold import MARK
 from module_utils.systems.redis_cluster.config.replies import parse_nodes
+from module_utils.systems.redis_cluster.programs.handover.by_hand import FailoverDetector
+from module_utils.systems.redis_cluster.programs.handover.limit import read_stop_limit_s
+from module_utils.systems.redis_cluster.programs.handover.master import Instance, taking_turns
+from module_utils.systems.redis_cluster.programs.handover.progress import Progress, Replica, Sync
 from redis_servers import NODES, Servers
 
 AS_REPLICA = "a :1 myself,slave b 0 0 1 connected\nb :2 master - 0 0 1 connected 0"

@@ -16,7 +16,7 @@ import jinja2
 import pytest
 from checkup_world import build_facts, build_machine, list_findings, list_firing
 from module_utils.catalogue.rules import machines
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.adopt.variables import adopt_cluster
 from module_utils.systems.tomcat.change.catalina.sandbox import isolate_server
@@ -111,7 +111,7 @@ def _no_network(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(export, "read_environment", lambda _pid: {"DATABASE": "Zq7xdb", "HOME": "/"})
 
 
-def read_member(node: Node, tomcats: list[FoundTomcat], apache: Any) -> Any:
+def read_member(node: Inspector, tomcats: list[FoundTomcat], apache: Any) -> Any:
     with (
         mock.patch.multiple(state, find_tomcats=lambda _node: tomcats, find_apache=lambda _node: apache),
         mock.patch("module_utils.systems.tomcat.read.reader.read_record", return_value=None),
@@ -137,7 +137,7 @@ def build(root: Path, edits: dict[str, str]) -> tuple[Any, Any]:
 
     members = {}
     exports = {}
-    node = Node(lambda _command: (0, "", ""), "salt")
+    node = Inspector(lambda _command: (0, "", ""), "salt")
     node.listeners = []
     for number, port in enumerate(("45000", "45000", "46000"), 1):
         host = f"app{number}"

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.change.catalina import files
 from module_utils.systems.tomcat.config.catalina.parser import parse_environment
@@ -210,7 +210,7 @@ def test_beside_a_foreign_apache_the_state_says_what_was_not_checked(tmp_path: P
     (tmp_path / "mods-available").mkdir()
     (tmp_path / "mods-available/jk.conf").write_text(PLAIN["mod_jk_config_template"])
     query = state.Query(None, [], "steadfast-tomcat", {"conf_file": str(tmp_path / "mods-available/jk.conf")})
-    [problem] = state.read_state(Node(lambda _command: (0, "", "")), query)["problems"]
+    [problem] = state.read_state(Inspector(lambda _command: (0, "", "")), query)["problems"]
     assert "reads only their own" in problem
     assert problem.endswith("Any other Tomcat or Apache on this node was not checked")
 

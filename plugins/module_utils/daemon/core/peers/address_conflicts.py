@@ -38,7 +38,7 @@ class _PeerAddresses:
 
 
 @dataclass(frozen=True)
-class Finding:
+class AddressFinding:
     """An address on the wrong machine.
 
     ``at``: a node, or the hardware address of a foreign host. ``place``: the arguments for ``ip address del``.
@@ -71,7 +71,7 @@ class AddressConflicts:
         self.machines: dict[str, frozenset[str]] = {}
         self._answered: dict[str, frozenset[str]] = {}  # peer -> addresses for which its machine answers
         self._suspects: frozenset[str] = frozenset()  # addresses that may be on the wrong machine
-        self._findings: tuple[Finding, ...] = ()
+        self._findings: tuple[AddressFinding, ...] = ()
 
     def restore_macs(self, machines: Mapping[str, frozenset[str]]) -> None:
         """Restore the saved hardware addresses of peers. A peer that has died since may still have group addresses."""
@@ -143,7 +143,7 @@ class AddressConflicts:
 
     def update_findings(
         self, groups: Iterable[Group], dialect: Dialect, membership: Membership
-    ) -> tuple[tuple[Finding, ...], tuple[Finding, ...]]:
+    ) -> tuple[tuple[AddressFinding, ...], tuple[AddressFinding, ...]]:
         """Check all groups. Return the findings that are new and those that are resolved since the last call."""
         left = [
             (peer.name, self._answered[peer.name]) for peer in membership.list_dead() if self._answered.get(peer.name)
@@ -161,30 +161,30 @@ class AddressConflicts:
             tuple(finding for finding in before if finding not in self._findings),
         )
 
-    def list_findings(self) -> tuple[Finding, ...]:
+    def list_findings(self) -> tuple[AddressFinding, ...]:
         """Return the current findings."""
         return self._findings
 
-    def _check_group(self, group: Group, dialect: Dialect, membership: Membership) -> Iterable[Finding]:
+    def _check_group(self, group: Group, dialect: Dialect, membership: Membership) -> Iterable[AddressFinding]:
         suspects = [address.ip for address in group.addresses() if address.ip in self._suspects]
         key = group.key
         holder = dialect.find_holder(group.key) if suspects else None
         for ip in suspects:
             for item in self._local_report.unmanaged:
                 if item.ip == ip and item.is_own:
-                    yield Finding("address-own", key, ip, self._name, False)
+                    yield AddressFinding("address-own", key, ip, self._name, False)
                 elif item.ip == ip and holder == self._name:
-                    yield Finding("address-stays", key, ip, self._name, False, item.place)
+                    yield AddressFinding("address-stays", key, ip, self._name, False, item.place)
                 elif item.ip == ip and holder is not None:
-                    yield Finding("address-by-hand", key, ip, self._name, True, item.place)
+                    yield AddressFinding("address-by-hand", key, ip, self._name, True, item.place)
             for peer in membership.list_alive():
                 reported = self._peers.get(peer.name, _PeerAddresses())
                 if ip in reported.own_addresses:
-                    yield Finding("address-own", key, ip, peer.name, False)
+                    yield AddressFinding("address-own", key, ip, peer.name, False)
                 elif ip in reported.copies and holder not in (None, peer.name):
-                    yield Finding("address-at-peer", key, ip, peer.name, True)
+                    yield AddressFinding("address-at-peer", key, ip, peer.name, True)
             for mac in self.list_foreign_hosts(ip, membership):
-                yield Finding("address-stranger", key, ip, mac, True)
+                yield AddressFinding("address-stranger", key, ip, mac, True)
 
     def _get_macs(self, peer: str) -> frozenset[str]:
         return self._peers.get(peer, _PeerAddresses()).macs or self._observed_macs.get(peer, frozenset())
@@ -206,12 +206,12 @@ class AddressConflicts:
 
 def _find_left_addresses(
     group: Group, dialect: Dialect, left: Sequence[tuple[str, frozenset[str]]]
-) -> Iterable[Finding]:
+) -> Iterable[AddressFinding]:
     """Yield the group's addresses on machines whose daemon is dead, unless its services still run there."""
     if not group.services() or dialect.find_holder(group.key) is not None:
         for peer, ips in left:
             for address in group.addresses():
                 if address.ip in ips:
-                    yield Finding(
+                    yield AddressFinding(
                         "address-left", group.key, address.ip, peer, dialect.find_holder(group.key) is not None
                     )

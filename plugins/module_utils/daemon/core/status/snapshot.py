@@ -13,7 +13,7 @@ from ..context import Context
 from ..dialect import Dialect
 from ..native.conditions import compute_failback_ns
 from ..ownership import State
-from ..peers.address_conflicts import Finding
+from ..peers.address_conflicts import AddressFinding
 from ..peers.membership import ACTIVE, Peer
 from ..service_table import SERVING
 
@@ -136,7 +136,7 @@ def _describe_fencing(context: Context, peer: str) -> Json:
     }
 
 
-def _describe_finding(finding: Finding) -> Json:
+def _describe_finding(finding: AddressFinding) -> Json:
     return {
         "key": finding.group,
         "address": finding.address,

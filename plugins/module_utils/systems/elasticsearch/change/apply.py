@@ -28,7 +28,7 @@ from ..config.entries import USER_FILES
 from ..config.service import EXTRACTED_CA, PACKAGE_HOME, ROLE_MARK, Service
 from ..read import by_hand, state
 from ..read.identity import read_identities
-from ..read.local import Node, locate_node, read_version
+from ..read.local import LocalNode, locate_node, read_version
 from ..read.previous import Locations, Previous, format_previous, locate_previous, read_previous
 from ..rules.node import check_joined
 from ..types import Config
@@ -79,12 +79,12 @@ def _set_permissions(service: Service, config_dir: str) -> None:
         _write_file(service, str(store), read_bytes(str(store)))
 
 
-def _describe_problems(node: Node, wait_s: float = 0) -> str:
+def _describe_problems(node: LocalNode, wait_s: float = 0) -> str:
     """Return why the node has not joined a cluster after ``wait_s`` seconds, or ''."""
     return "; ".join(state.read_state(node, check_joined, wait_s)["problems"])
 
 
-def stage_files(node: Node, config: Config) -> None:
+def stage_files(node: LocalNode, config: Config) -> None:
     """Prepare program, configuration, keystore and plugins in the staging directory. Raises ValidationError."""
     staging = node.service.staging_dir
     if not _describe_problems(node):
@@ -114,7 +114,7 @@ def stage_files(node: Node, config: Config) -> None:
     keystore.write_secrets(node, staging, staged_dir, config["java_home"], changed_secrets)
 
 
-def run_test_node(node: Node, config: Config) -> None:
+def run_test_node(node: LocalNode, config: Config) -> None:
     """Start a second, empty node with the staged files. Raises ValidationError with its log if it does not come up.
 
     Elasticsearch has no other test of a configuration. This node has other ports, and joins no cluster.
@@ -174,7 +174,7 @@ def _list_managed_paths(service: Service, config_dir: str) -> list[str]:
     return [*(f"{config_dir}/{name}" for name in names), service.unit_file]
 
 
-def back_up_and_stop(node: Node) -> None:
+def back_up_and_stop(node: LocalNode) -> None:
     """Keep the files of the node for a rollback, and stop it. Raises ValidationError and HostError."""
     backup = node.service.backup_dir
     process = by_hand.find_process(node)
@@ -211,7 +211,7 @@ def back_up_and_stop(node: Node) -> None:
         raise ValidationError(f"the stop of {former_unit} has not ended process {pid}")
 
 
-def give_keystore_to_root(node: Node, config: Config) -> None:
+def give_keystore_to_root(node: LocalNode, config: Config) -> None:
     """Prepare a stopped node for a new package. The next step gives the keystore back to the node.
 
     The package upgrades the keystore as root. That tool refuses to change the owner, and then the package fails.
@@ -222,7 +222,7 @@ def give_keystore_to_root(node: Node, config: Config) -> None:
         write_atomically(path, read_bytes(path), 0o660, "root", node.service.service_group)
 
 
-def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) -> None:
+def install_files(node: LocalNode, config: Config, arguments: str, is_wiped: bool) -> None:
     """Give the stopped node its staged files, and move its data. Raises ValidationError."""
     config_dir = config["config_dir"]
     data_dirs = node.data_dirs
@@ -248,7 +248,7 @@ def install_files(node: Node, config: Config, arguments: str, is_wiped: bool) ->
 
 
 def _replace_files(
-    node: Node, target: Locations, files: Mapping[str, bytes], source_dir: str, data_dirs: list[str]
+    node: LocalNode, target: Locations, files: Mapping[str, bytes], source_dir: str, data_dirs: list[str]
 ) -> None:
     """Give a stopped node these files and the plugins of ``source_dir``, and move its data to ``target``."""
     _set_permissions(node.service, target["config_dir"])
@@ -269,7 +269,7 @@ def _replace_files(
     install.restore_selinux_labels(node, target["config_dir"], plugins)
 
 
-def restore_files(node: Node, wait_s: float) -> str:
+def restore_files(node: LocalNode, wait_s: float) -> str:
     """Start the node with its previous files. Returns a sentence for the operator."""
     backup = node.service.backup_dir
     previous = read_previous(node.service)
@@ -305,7 +305,7 @@ def restore_files(node: Node, wait_s: float) -> str:
     return "It has its previous files back, " + (f"but: {problems}" if problems else "and is in the cluster again")
 
 
-def write_http_ca(node: Node, config: Config) -> None:
+def write_http_ca(node: LocalNode, config: Config) -> None:
     """Write the CA of the PKCS#12 files for HTTP into a file of its own, or remove that file."""
     path = f"{config['config_dir']}/{EXTRACTED_CA}"
     if text := pkcs12.read_http_ca(node, config):
@@ -314,7 +314,7 @@ def write_http_ca(node: Node, config: Config) -> None:
         remove_file(path)
 
 
-def finish_change(node: Node) -> None:
+def finish_change(node: LocalNode) -> None:
     """Remove the staged files, backup and downloads. Record that the node has joined a cluster, if it has."""
     for directory in (node.service.staging_dir, node.service.backup_dir, node.service.download_dir):
         remove_tree(directory)

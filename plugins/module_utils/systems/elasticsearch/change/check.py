@@ -25,12 +25,12 @@ from ..config.settings import (
 from ..config.upgrade import check_old_indices, check_upgrade_path
 from ..config.values import check_foreign
 from ..rules.layout import describe_node
-from ..types import ApiObject, Config, ElasticsearchCluster, Member, State
+from ..types import ApiObject, ClusterNode, Config, ElasticsearchCluster, State
 
 _TRANSPORT_KEYS = ("xpack.security.transport.ssl.key", "xpack.security.transport.ssl.keystore.path")
 
 
-def list_members(cluster: ElasticsearchCluster) -> list[Member]:
+def list_members(cluster: ElasticsearchCluster) -> list[ClusterNode]:
     """Return all members as their rendered files describe them, and absent ones as the inventory does."""
     members = {member["host"]: member for member in next(iter(cluster.values.values()))["absent_members"]}
     members.update({host: describe_node(host, config["planned"]) for host, config in cluster.configs.items()})
@@ -152,7 +152,7 @@ def is_port_open(port: int, open_ports: Sequence[str]) -> bool:
     return any(numbers and numbers[0] <= port <= numbers[-1] for numbers in ranges)
 
 
-def check_majority(members: Sequence[Member], leaving: Sequence[str]) -> list[str]:
+def check_majority(members: Sequence[ClusterNode], leaving: Sequence[str]) -> list[str]:
     """Return an error if too few master-eligible nodes would stay."""
     if any(is_master_eligible(member) and member["host"] not in leaving for member in members):
         return []

@@ -18,7 +18,7 @@ from ....host.paths import open_directory
 from ....parsing.text import encode_text
 from ....pipeline.errors import ValidationError
 from ..config.service import PACKAGE_HOME
-from ..read.local import Node, find_cause, read_version
+from ..read.local import LocalNode, find_cause, read_version
 from ..read.vendor_tools import build_command
 from ..types import Config
 from .disk import make_empty_dir
@@ -27,7 +27,7 @@ from .disk import make_empty_dir
 _RECEIPT = "steadfast-receipt"
 
 
-def unpack_program(node: Node, config: Config, scratch: str) -> str:
+def unpack_program(node: LocalNode, config: Config, scratch: str) -> str:
     """Unpack the desired Elasticsearch version, and return its directory. A package goes into ``scratch``.
 
     Raises ValidationError.
@@ -77,7 +77,7 @@ def unpack_program(node: Node, config: Config, scratch: str) -> str:
     return home
 
 
-def restore_selinux_labels(node: Node, *paths: str) -> None:
+def restore_selinux_labels(node: LocalNode, *paths: str) -> None:
     """Give files the labels that SELinux has for their place."""
     if os.path.exists("/sys/fs/selinux/enforce") and shutil.which("restorecon"):
         node.run_checked("restorecon", "-R", *paths)
@@ -102,7 +102,7 @@ def list_plugin_changes(home: str, config: Config) -> tuple[list[str], list[str]
     return missing, [name for name in others if receipts[name]]
 
 
-def stage_plugins(node: Node, config: Config, program: str, stage: str) -> None:
+def stage_plugins(node: LocalNode, config: Config, program: str, stage: str) -> None:
     """Fill ``stage``/plugins with the desired plugins. The vendor's tools can take ``stage`` for their home."""
     missing, unwanted = list_plugin_changes(node.home, config)
     make_empty_dir(f"{stage}/plugins")
@@ -125,7 +125,7 @@ def _add_tools(program: str, home: str) -> None:
     write_atomically(f"{home}/bin/elasticsearch-env", encode_text(script), 0o755)
 
 
-def _install_plugins(node: Node, config: Config, program: str, stage: str, names: list[str]) -> None:
+def _install_plugins(node: LocalNode, config: Config, program: str, stage: str, names: list[str]) -> None:
     """The node's account may own the tool. So it runs it, in a home of its own, and root copies the result."""
     account = node.service.account
     home = make_empty_dir(f"{stage}/installer")

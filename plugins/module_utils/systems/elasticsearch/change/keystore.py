@@ -7,13 +7,13 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping
 
-from ..read.local import Node
+from ..read.local import LocalNode
 from ..read.vendor_tools import build_command
 
 FILE = "elasticsearch.keystore"
 
 
-def find_changed_secrets(node: Node, secrets: Mapping[str, str]) -> list[str]:
+def find_changed_secrets(node: LocalNode, secrets: Mapping[str, str]) -> list[str]:
     """Return the names of the keystore settings to write or remove.
 
     Before version 7.16 the tool shows no secret: then only names count.
@@ -36,7 +36,7 @@ def find_changed_secrets(node: Node, secrets: Mapping[str, str]) -> list[str]:
     ]
 
 
-def write_secrets(node: Node, home: str, config_dir: str, java_home: str, secrets: Mapping[str, str]) -> None:
+def write_secrets(node: LocalNode, home: str, config_dir: str, java_home: str, secrets: Mapping[str, str]) -> None:
     """Write these settings; an empty one is removed. The tool creates a missing keystore. Raises ValidationError."""
     account = node.service.account
     for name, secret in secrets.items():

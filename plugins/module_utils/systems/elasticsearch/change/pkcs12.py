@@ -13,7 +13,7 @@ from ....host.certificates import WARNING_DAYS
 from ....pipeline.errors import ValidationError
 from ....trust.files import describe_unsafe_files
 from ..config.settings import HTTP_CA, HTTP_STORES
-from ..read.local import Node
+from ..read.local import LocalNode
 from ..types import Config
 
 _STORE_PATH = re.compile(r"xpack\.security\.(http|transport)\.ssl\.(key|trust)store\.path")
@@ -23,7 +23,7 @@ _CERTIFICATE = re.compile(
 )
 
 
-def _read_certificates(node: Node, config: Config, setting: str) -> list[re.Match[str]]:
+def _read_certificates(node: LocalNode, config: Config, setting: str) -> list[re.Match[str]]:
     """Return the certificates in the file that a setting names.
 
     Raises ValidationError if its password is wrong, and OSError if it cannot be read for another reason.
@@ -52,7 +52,7 @@ def _read_certificates(node: Node, config: Config, setting: str) -> list[re.Matc
     raise OSError(f"{path} is not checked: it is not a PKCS#12 file, or its password is not declared")
 
 
-def check_stores(node: Node, config: Config) -> tuple[list[str], list[str]]:
+def check_stores(node: LocalNode, config: Config) -> tuple[list[str], list[str]]:
     """Return an error for each wrong password, and a warning for each file that is unreadable or expires soon."""
     errors = []
     warnings = []
@@ -74,7 +74,7 @@ def check_stores(node: Node, config: Config) -> tuple[list[str], list[str]]:
     return list(dict.fromkeys(errors)), list(dict.fromkeys(warnings))
 
 
-def read_http_ca(node: Node, config: Config) -> str:
+def read_http_ca(node: LocalNode, config: Config) -> str:
     """Return the root certificates in the PKCS#12 files for HTTP, as PEM. Empty if a setting names a CA in that form.
 
     The modules and the drills cannot read PKCS#12.

@@ -21,7 +21,7 @@ from ..config.view import NodeView
 from ..read.view import NO_VIEW
 from ..rules.node import check_stop, is_needed_for_quorum
 from ..rules.shards import GIVEN_UP, MOVING
-from ..types import ElasticsearchCluster, Member
+from ..types import ClusterNode, ElasticsearchCluster
 from . import bootstrap, gates
 from .check import is_secured, list_members
 from .clients import describe_object_effects, list_node_effects
@@ -296,7 +296,7 @@ def _check_first_password(cluster: ElasticsearchCluster, is_new: bool) -> list[s
     return [f"{', '.join(hosts)}: {message}"] if hosts else []
 
 
-def _check_enough_data_nodes(view: NodeView, staying: Sequence[Member], unusable: Sequence[str]) -> list[str]:
+def _check_enough_data_nodes(view: NodeView, staying: Sequence[ClusterNode], unusable: Sequence[str]) -> list[str]:
     """Return an error if too few data nodes would stay for all copies of the shards."""
     count = sum(is_data_node(member) for member in staying)
     indices = [f"{index} has {copies}" for index, copies in view["copies"].items() if copies > count]

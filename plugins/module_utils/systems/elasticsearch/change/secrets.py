@@ -16,7 +16,7 @@ from ....host.paths import make_directories
 from ..config import certificate
 from ..config.generated import BOOTSTRAP_PASSWORD, TLS_FILES, Authority, Secrets, locate_copy
 from ..config.service import Service
-from ..read.local import Node
+from ..read.local import LocalNode
 from ..read.secrets import read_secrets
 from ..types import Config
 
@@ -58,7 +58,7 @@ def list_copies(config: Config) -> list[str]:
     return [locate_copy(config["config_dir"], name) for name in TLS_FILES.values()]
 
 
-def generate_secrets(node: Node, config: Config, stage: str) -> bool:
+def generate_secrets(node: LocalNode, config: Config, stage: str) -> bool:
     """Add what the file of this node lacks, or make one stage of a rotation. Return whether it has changed.
 
     ``stage`` is '', ``password``, or one of ``certificate.rotate_certificate``. Raises ValidationError.

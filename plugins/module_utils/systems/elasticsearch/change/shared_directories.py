@@ -12,7 +12,7 @@ from typing import NamedTuple, Optional
 from ....host.accounts import acting_as
 from ....host.directories import list_foreign
 from ..config.schema import to_list
-from ..read.local import Node
+from ..read.local import LocalNode
 from ..types import Config
 
 
@@ -46,7 +46,7 @@ def describe_refusal(directory: SharedDirectory, user: str, uids: Mapping[str, O
     )
 
 
-def check_shared_directories(node: Node, config: Config, *, is_new: bool) -> tuple[list[str], list[str]]:
+def check_shared_directories(node: LocalNode, config: Config, *, is_new: bool) -> tuple[list[str], list[str]]:
     """Return the directories that stay as they are, and errors. Only a new node or a new directory is refused."""
     uid = node.service.account.uid or config["new_uid"]
     in_use = [] if is_new else [os.path.normpath(path) for path in to_list(node.settings.get("path.repo"))]
@@ -64,7 +64,7 @@ def check_shared_directories(node: Node, config: Config, *, is_new: bool) -> tup
     return kept, errors
 
 
-def _read_directory(node: Node, path: str, uid: Optional[int]) -> SharedDirectory:
+def _read_directory(node: LocalNode, path: str, uid: Optional[int]) -> SharedDirectory:
     if not os.path.isdir(path):
         return SharedDirectory(path, None, has_files=False, is_writable=False)
     status = os.stat(path)

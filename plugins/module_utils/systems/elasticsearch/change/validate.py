@@ -27,7 +27,7 @@ from ..config.settings import TLS
 from ..config.upgrade import check_upgrade_path
 from ..read.api import ApiError, Unreachable
 from ..read.identity import read_identities
-from ..read.local import Node, read_version
+from ..read.local import LocalNode, read_version
 from ..types import ApiObject, Config, Identity, Settings, Validation
 from . import disk, install, keystore, objects, pkcs12, secrets
 from .apply import list_desired_files
@@ -36,7 +36,7 @@ from .shared_directories import check_shared_directories
 _SECRET_SETTINGS = [r"[\w.-]*(?:password|secret|passphrase)[\w.-]*"]
 
 
-def validate_config(node: Node, config: Config) -> Validation:
+def validate_config(node: LocalNode, config: Config) -> Validation:
     """Compare the node with its rendered files. Return errors, diffs, and whether it needs a start or a restart."""
     errors = _check_port_and_heap_conflicts(node, config) + _check_other_units(node, config) + _check_user(node)
     errors += node.service.check_directories()
@@ -138,19 +138,19 @@ def validate_config(node: Node, config: Config) -> Validation:
     }
 
 
-def _leaves_generated_ca(node: Node, config: Config) -> bool:
+def _leaves_generated_ca(node: LocalNode, config: Config) -> bool:
     """Return whether a node that trusts a generated CA gets another one, as when all nodes have lost its key."""
     generation = config["generation"]
     is_kept = generation["has_ca"] and not generation["is_ca_new"]
     return uses_generated_ca(node.settings, node.config_dir) and config["settings"].get(TLS) == "true" and not is_kept
 
 
-def _list_changed_settings(node: Node, new_settings: Settings) -> list[str]:
+def _list_changed_settings(node: LocalNode, new_settings: Settings) -> list[str]:
     names = sorted({*new_settings, *node.settings}) if node.settings else []
     return [name for name in names if new_settings.get(name) != node.settings.get(name)]
 
 
-def _list_restart_reasons(node: Node, config: Config) -> list[str]:
+def _list_restart_reasons(node: LocalNode, config: Config) -> list[str]:
     """Return why a node needs a start or a restart although its files are up to date."""
     if not systemd.is_running(node.unit):
         return [] if config["is_stopped_by_hand"] else ["it does not run"]
@@ -162,7 +162,7 @@ def _list_restart_reasons(node: Node, config: Config) -> list[str]:
     )
 
 
-def _list_missing_prerequisites(node: Node, config: Config, kept: Sequence[str], will_start: bool) -> list[str]:
+def _list_missing_prerequisites(node: LocalNode, config: Config, kept: Sequence[str], will_start: bool) -> list[str]:
     """Return the packages to install, the account to create, and the directories to create or to give to it.
 
     Owners and packages are only checked before a start: a shared file system may always show another owner.
@@ -192,13 +192,13 @@ def _read_owner(path: str) -> str:
         return ""
 
 
-def _list_boot_changes(node: Node, config: Config) -> list[str]:
+def _list_boot_changes(node: LocalNode, config: Config) -> list[str]:
     """Return a reason for the plan if the unit has to be enabled or disabled."""
     is_different = (node.unit.get("UnitFileState") == "enabled") != config["enabled"]
     return ["the start at boot changes"] if is_different and not config["is_stopped_by_hand"] else []
 
 
-def _list_finish_steps(node: Node, config: Config) -> list[str]:
+def _list_finish_steps(node: LocalNode, config: Config) -> list[str]:
     """Return the changes that need no restart: the start at boot, and the cleanup after an interrupted run."""
     steps = _list_boot_changes(node, config)
     if pkcs12.read_http_ca(node, config) != read_text(f"{config['config_dir']}/{EXTRACTED_CA}"):
@@ -209,7 +209,7 @@ def _list_finish_steps(node: Node, config: Config) -> list[str]:
     return steps
 
 
-def _check_port_and_heap_conflicts(node: Node, config: Config) -> list[str]:
+def _check_port_and_heap_conflicts(node: LocalNode, config: Config) -> list[str]:
     """Return an error for each port that another program uses, and for each other file that sets the heap."""
     busy = sorted(
         {sock["port"] for sock in node.sockets if sock["port"] in config["ports"] and not node.is_own_socket(sock)}
@@ -230,14 +230,14 @@ def _is_same_heap(line: str, heap_bytes: int) -> bool:
         return False
 
 
-def _check_certificates(node: Node, config: Config) -> list[str]:
+def _check_certificates(node: LocalNode, config: Config) -> list[str]:
     """Warn of the user's certificates. The role renews its own."""
     paths = {str(value) for name, value in config["settings"].items() if name.endswith(".ssl.certificate")}
     paths -= {*(file["dest"] for file in config["certificates"]), *secrets.list_copies(config)}
     return check_expiry(node.run, paths, config["config_dir"])
 
 
-def _check_other_units(node: Node, config: Config) -> list[str]:
+def _check_other_units(node: LocalNode, config: Config) -> list[str]:
     """Return an error for each other systemd unit that runs this node.
 
     After a change of the unit's name or directory, the old unit would start a second server on the same files.
@@ -266,7 +266,7 @@ def _check_other_units(node: Node, config: Config) -> list[str]:
     return errors
 
 
-def _check_user(node: Node) -> list[str]:
+def _check_user(node: LocalNode) -> list[str]:
     """Return an error if the service user changes while the node runs, or while the old user owns its data.
 
     The role does not change the owner of existing data. A running node would lose access to its files.
@@ -287,7 +287,7 @@ def _check_user(node: Node) -> list[str]:
     ]
 
 
-def _list_changed_objects(node: Node, desired_objects: Sequence[ApiObject]) -> list[str]:
+def _list_changed_objects(node: LocalNode, desired_objects: Sequence[ApiObject]) -> list[str]:
     """Return the templates, repositories, policies, roles and users that differ from those in the cluster."""
     try:
         return objects.apply_objects(node.client, desired_objects, is_check=True) if desired_objects else []

@@ -9,7 +9,7 @@ import re
 from collections.abc import Sequence
 
 from ....pipeline.errors import ValidationError
-from ..types import Member, Settings, State
+from ..types import ClusterNode, Settings, State
 from .schema import to_list
 from .settings import SEED_HOSTS, get_first_setting, get_transport_port
 
@@ -18,12 +18,12 @@ ANY_ADDRESS = ("0.0.0.0", "0", "::")  # noqa: S104 - compared, not bound
 _SITE = [ipaddress.ip_network(item) for item in ("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fec0::/10")]
 
 
-def is_master_eligible(member: Member) -> bool:
+def is_master_eligible(member: ClusterNode) -> bool:
     """Return whether a node is master-eligible."""
     return "master" in member["roles"]
 
 
-def is_data_node(member: Member) -> bool:
+def is_data_node(member: ClusterNode) -> bool:
     """Return whether a node may hold shards."""
     return any(role == "data" or role.startswith("data_") for role in member["roles"])
 

@@ -11,7 +11,7 @@ from ....host.files import hash_file
 from ....host.git import is_ignored_by_git
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ....pipeline.variables.controller import check_lasting, check_readable, check_writable
-from ..types import ElasticsearchCluster, Member, Params, State, Values
+from ..types import ClusterNode, ElasticsearchCluster, Params, State, Values
 from . import certificate, protection
 from .addresses import (
     ANY_ADDRESS,
@@ -36,8 +36,8 @@ SHARED_VARIABLES = ("ca_dir", "leaving")
 class _Shared(NamedTuple):
     """What is the same for all hosts."""
 
-    members: list[Member]
-    absent: list[Member]
+    members: list[ClusterNode]
+    absent: list[ClusterNode]
     #: see ``protection``
     reference: Optional[State]
     source: str
@@ -101,7 +101,7 @@ def list_roles(cluster: ElasticsearchCluster, host: str) -> list[str]:
     return list(BASIC_ROLES) if roles is None else roles
 
 
-def _describe_present_member(cluster: ElasticsearchCluster, host: str) -> Member:
+def _describe_present_member(cluster: ElasticsearchCluster, host: str) -> ClusterNode:
     """Return name, roles, transport address and zone of a member that is in this run."""
     params = cluster.params[host]
     address = resolve_address(host, "transport_address", params["transport_address"], cluster.states[host])
@@ -114,7 +114,7 @@ def _describe_present_member(cluster: ElasticsearchCluster, host: str) -> Member
     }
 
 
-def _describe_absent_member(cluster: ElasticsearchCluster, host: str) -> Member:
+def _describe_absent_member(cluster: ElasticsearchCluster, host: str) -> ClusterNode:
     """Return name, roles, transport address and zone of a member that is down, from the inventory."""
     variables = cluster.inventory.get(host, {})
     shared = cluster.shared_params

@@ -13,7 +13,7 @@ from ....pipeline.errors import ValidationError
 from ....pipeline.types import Arguments
 from ..config.service import Service
 from .api import ApiError
-from .local import Node, locate_node
+from .local import LocalNode, locate_node
 from .secrets import add_generated_login
 
 if TYPE_CHECKING:
@@ -27,13 +27,13 @@ LOGIN = {
 }
 
 
-def run_on_node(module: AnsibleModule, work: Callable[[Node], Arguments]) -> None:
+def run_on_node(module: AnsibleModule, work: Callable[[LocalNode], Arguments]) -> None:
     """End a module with what ``work`` returns for the node of this machine. That must contain no secret."""
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
     options = module.params.get("config", module.params)
     try:
-        node = Node(module.run_command, options["user"], options["password"] or "", Service.from_options(options))
+        node = LocalNode(module.run_command, options["user"], options["password"] or "", Service.from_options(options))
         # A step that writes files keeps to the unit of the variables.
         result = work(add_generated_login(locate_node(node, options.get("config_dir", ""))))
     except (ValidationError, ApiError, HostError, OSError) as error:

@@ -13,7 +13,7 @@ from ....host.process_unit import ProcessUnit, describe_process, find_supervisor
 from ..config.schema import to_list
 from ..types import Settings
 from .api import ApiError, Unreachable
-from .local import Node
+from .local import LocalNode
 
 #: The server adds these by itself, or needs them only for its first start.
 _IMPLICIT = re.compile(
@@ -22,7 +22,7 @@ _IMPLICIT = re.compile(
 )
 
 
-def find_process(node: Node) -> ProcessUnit | None:
+def find_process(node: LocalNode) -> ProcessUnit | None:
     """Return the process of a node that runs without a unit."""
     server = node.server
     if server is None or server.unit or not server.pid:
@@ -36,7 +36,7 @@ def find_process(node: Node) -> ProcessUnit | None:
     return describe_process(name, server.pid, ["/usr/bin/env", *variables, f"{server.home}/bin/elasticsearch"])
 
 
-def check_restart(node: Node) -> str:
+def check_restart(node: LocalNode) -> str:
     """Return why a node without a unit must not be stopped, or ''."""
     if (process := find_process(node)) is None:
         return ""

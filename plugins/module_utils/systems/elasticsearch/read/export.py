@@ -17,7 +17,7 @@ from ....host.accounts import run_as
 from ....host.claims import check_plain_paths, check_writable_directories
 from ....host.exported_files import COMMENT_ON_OWN_LINE, export_text
 from ....host.files import read_text
-from ....host.inspection import Node as Host
+from ....host.inspection import Inspector
 from ....host.process import HostError, read_arguments
 from ..config.parser import parse_settings
 from ..config.schema import to_list
@@ -27,7 +27,7 @@ from ..types import ElasticsearchMember, Settings
 from . import by_hand
 from .api import ApiError, Unreachable
 from .found import Server, find_servers
-from .local import LOCAL_NODE, Node, attach_server
+from .local import LOCAL_NODE, LocalNode, attach_server
 from .vendor_tools import build_command
 
 
@@ -49,7 +49,7 @@ class Export(TypedDict):
     password: str
 
 
-def log_in(host: Host, server: Server, node: Node) -> Node:
+def log_in(host: Inspector, server: Server, node: LocalNode) -> LocalNode:
     """Return the node; with bootstrap.password of its keystore if it asks for a login. A node has no other password."""
     try:
         node.client.call("GET", LOCAL_NODE)
@@ -72,7 +72,7 @@ def _read_java_home(server: Server) -> str:
     return "" if os.path.realpath(java_home) == os.path.realpath(f"{server.home}/jdk") else java_home
 
 
-def read_export(host: Host, member: ElasticsearchMember) -> Export:
+def read_export(host: Inspector, member: ElasticsearchMember) -> Export:
     """Return the files, the account and the options of a running node. Raises HostError, OSError."""
     server = next((server for server in find_servers(host) if server.pid and server.pid == member.pid), None)
     if server is None or server.process is None or server.product != "elasticsearch":
@@ -80,8 +80,8 @@ def read_export(host: Host, member: ElasticsearchMember) -> Export:
     return host.examine_or_raise(server.process, partial(_read_export, host, server, member))
 
 
-def _read_export(host: Host, server: Server, member: ElasticsearchMember) -> Export:
-    node = log_in(host, server, attach_server(Node(host.run), server))
+def _read_export(host: Inspector, server: Server, member: ElasticsearchMember) -> Export:
+    node = log_in(host, server, attach_server(LocalNode(host.run), server))
     if ROLE_MARK in node.unit_text:
         raise HostError("the role elasticsearch manages this node already")
     if error := by_hand.check_restart(node):

@@ -19,13 +19,13 @@ from ..config.schema import to_list
 from ..config.view import NodeView, View
 from ..config.yaml_reader import read_entries
 from ..types import FileError, Files, NodeState
-from .local import Node, read_version
+from .local import LocalNode, read_version
 from .slow import read_slow
 from .storage import find_unwritable
 from .view import find_unreachable_members
 
 
-def read_facts(node: Node, view: NodeView, parts: Collection[Part], *, is_found: bool = False) -> NodeState:
+def read_facts(node: LocalNode, view: NodeView, parts: Collection[Part], *, is_found: bool = False) -> NodeState:
     """Return the facts of a node, with its view of the cluster. The caller adds the part machine. Raises OSError.
 
     ``is_found``: whether a check-up has found the node. Otherwise the operator has named it.
@@ -72,7 +72,7 @@ def _list_neighbours(view: View) -> list[str]:
     return sorted(name for name, address in addresses.items() if address == node_address)
 
 
-def _read_files(node: Node, view: View) -> Files:
+def _read_files(node: LocalNode, view: View) -> Files:
     path = node.config_file
     text = node.read_file(path)
     # The options that the role gives are for one start.

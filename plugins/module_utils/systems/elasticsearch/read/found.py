@@ -14,7 +14,7 @@ from functools import partial
 from ....host import systemd
 from ....host.accounts import ROOT, Account, acting_as, find_unit_account
 from ....host.files import read_bytes
-from ....host.inspection import Node as Host
+from ....host.inspection import Inspector
 from ....host.peers import is_unit_process
 from ....host.process import Run, read_environment
 from ....host.process_table import Process, read_process
@@ -52,7 +52,7 @@ class Server:
         return self.is_proven or self.account.uid == other.account.uid
 
 
-def find_servers(host: Host) -> list[Server]:
+def find_servers(host: Inspector) -> list[Server]:
     """Return those that run, and then the stopped ones that have a unit."""
     commands = systemd.list_commands(host.run, "elasticsearch", "opensearch")
     servers = []

@@ -17,7 +17,7 @@ from functools import cached_property
 from ....host import systemd
 from ....host.accounts import ROOT, Account, acting_as, build_command_as, find_account
 from ....host.files import read_text
-from ....host.inspection import Node as Host
+from ....host.inspection import Inspector
 from ....host.listeners import Listener, is_listening_at, read_tcp_listeners
 from ....host.paths import open_regular_file
 from ....host.peers import is_local_address
@@ -49,7 +49,7 @@ _NOISE = re.compile(
 
 
 @dataclass
-class Node:
+class LocalNode:
     """The Elasticsearch node of this machine.
 
     Properties are cached: ``dataclasses.replace(node)`` reads again. ``run`` is ``AnsibleModule.run_command``.
@@ -217,13 +217,13 @@ class Node:
         return find_cause(self.run(command)[1])
 
 
-def attach_server(node: Node, server: Server) -> Node:
+def attach_server(node: LocalNode, server: Server) -> LocalNode:
     """Return the node with the unit and the paths of a server that was found."""
     name = server.unit.removesuffix(".service") or node.service.service_name
     return replace(node, server=server, service=replace(node.service, service_name=name))
 
 
-def locate_node(node: Node, config_dir: str = "") -> Node:
+def locate_node(node: LocalNode, config_dir: str = "") -> LocalNode:
     """Return the node. If the role has not written its unit, with what its process says.
 
     With ``config_dir``, no other unit counts, and a server without one must have that directory and the role's user.
@@ -231,7 +231,7 @@ def locate_node(node: Node, config_dir: str = "") -> Node:
     if ROLE_MARK in node.unit_text or node.is_masked:
         return node
     service = node.service
-    host = Host(node.run)
+    host = Inspector(node.run)
     # The operator has named this unit.
     servers = [
         replace(server, is_proven=True) if server.unit == service.unit_name else server for server in find_servers(host)
@@ -262,7 +262,7 @@ def _is_trusted(server: Server, service: Service) -> bool:
     return server.is_proven or server.account.name == service.service_user
 
 
-def _list_strangers(node: Node, servers: Sequence[Server]) -> list[Server]:
+def _list_strangers(node: LocalNode, servers: Sequence[Server]) -> list[Server]:
     """Return the processes that must not be taken for the node: all of other users, if there is any doubt."""
     trusted = [server for server in servers if _is_trusted(server, node.service)]
     others = [server for server in servers if server not in trusted]
@@ -281,7 +281,7 @@ def _describe_stranger(server: Server) -> str:
     )
 
 
-def choose_login(node: Node, former_password: str | None) -> Node:
+def choose_login(node: LocalNode, former_password: str | None) -> LocalNode:
     """Return the node with the former password, if there is one and the server refuses the present one."""
     if not former_password:
         return node

@@ -10,7 +10,7 @@ from functools import partial
 from ....catalogue.facts import NODE_PARTS
 from ....catalogue.peers import limit_keys
 from ....catalogue.reader import Reader
-from ....host.inspection import Node as Host
+from ....host.inspection import Inspector
 from ....host.network import resolve_name
 from ....host.process_table import describe_stopped_unit
 from ..config.addresses import format_transport, is_loopback_name, list_seeds
@@ -20,12 +20,12 @@ from .export import log_in, read_export
 from .facts import read_facts
 from .found import Server, find_servers
 from .identity import read_identities
-from .local import Node, attach_server
+from .local import LocalNode, attach_server
 from .members import list_members
 from .view import ask_node
 
 
-def find_states(host: Host) -> list[NodeState]:
+def find_states(host: Inspector) -> list[NodeState]:
     """Return the nodes that run, and stopped ones that have data."""
     found = []
     for server in find_servers(host):
@@ -38,8 +38,8 @@ def find_states(host: Host) -> list[NodeState]:
     return [state for _server, state in found]
 
 
-def _read_server(host: Host, server: Server) -> NodeState | None:
-    node = attach_server(Node(host.run), server)
+def _read_server(host: Inspector, server: Server) -> NodeState | None:
+    node = attach_server(LocalNode(host.run), server)
     if not (server.pid or read_identities(node.data_dirs)):
         return None
     if server.pid:
@@ -51,7 +51,7 @@ def _read_server(host: Host, server: Server) -> NodeState | None:
     return state
 
 
-def _list_keys(host: Host, server: Server, state: NodeState) -> list[str]:
+def _list_keys(host: Inspector, server: Server, state: NodeState) -> list[str]:
     """A user's process joins the nodes of another account only if these have a member at one of its ports."""
     seeds = list_seeds(state["files"]["settings"]) if state["files"] else []
     resolved = [format_transport(address, port) for name, port in seeds for address in resolve_name(name)]

@@ -9,7 +9,7 @@ from dataclasses import replace
 from ....host.files import read_text
 from ..config.generated import FIRST_USER, Secrets, SecretsState, parse_secrets, uses_generated_ca
 from ..config.service import Service
-from .local import Node, choose_login
+from .local import LocalNode, choose_login
 
 
 def read_secrets(service: Service) -> Secrets:
@@ -17,7 +17,7 @@ def read_secrets(service: Service) -> Secrets:
     return parse_secrets(read_text(service.secrets_file), service.secrets_file)
 
 
-def add_generated_login(node: Node) -> Node:
+def add_generated_login(node: LocalNode) -> LocalNode:
     """Return the node with the generated password, unless the operator has given a login."""
     if node.password or node.user != FIRST_USER:
         return node
@@ -27,7 +27,7 @@ def add_generated_login(node: Node) -> Node:
     return choose_login(replace(node, password=secrets["password"]), secrets["former"])
 
 
-def describe_secrets(node: Node) -> SecretsState:
+def describe_secrets(node: LocalNode) -> SecretsState:
     """Return which secrets a node has and uses. Raises ValidationError, OSError."""
     secrets = read_secrets(node.service)
     return {

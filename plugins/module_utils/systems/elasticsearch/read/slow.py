@@ -16,14 +16,14 @@ from ....host.files import read_text
 from ..config.schema import to_list
 from ..config.view import Backup, Slow
 from .api import ApiError, Client, Unreachable
-from .local import Node
+from .local import LocalNode
 from .repositories import choose_snapshot
 from .storage import verify_repositories
 
 _T = TypeVar("_T")
 
 
-def read_slow(node: Node, *, may_write: bool) -> Slow:
+def read_slow(node: LocalNode, *, may_write: bool) -> Slow:
     """Return the answers of a node that has a master. One that fails does not hide the others.
 
     ``may_write``: whether it lets the server test its repositories.
@@ -63,7 +63,7 @@ def _can_swap(client: Client) -> bool:
     return not all(entry["process"]["mlockall"] for entry in client.get("/_nodes/_local/process")["nodes"].values())
 
 
-def _read_backups(node: Node) -> list[Backup]:
+def _read_backups(node: LocalNode) -> list[Backup]:
     backups = []
     roots = to_list(node.settings.get("path.repo"))
     for name, repository in node.client.get("/_snapshot").items():
@@ -81,7 +81,7 @@ def _read_backups(node: Node) -> list[Backup]:
     return backups
 
 
-def _read_expiring(node: Node) -> list[str]:
+def _read_expiring(node: LocalNode) -> list[str]:
     """Return the certificates in PKCS#12 files that expire soon. A common rule judges PEM files."""
     if not any(name.endswith(".ssl.keystore.path") for name in node.settings):
         return []

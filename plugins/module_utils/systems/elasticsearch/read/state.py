@@ -30,7 +30,7 @@ from ..types import State
 from . import by_hand
 from .facts import read_facts
 from .identity import read_identities
-from .local import Node, locate_node
+from .local import LocalNode, locate_node
 from .secrets import describe_secrets
 from .storage import read_accounts
 from .view import (
@@ -39,7 +39,7 @@ from .view import (
 
 
 def read_state(
-    node: Node, check: Callable[[NodeView], list[str]], wait_s: float, parts: Collection[Part] = ()
+    node: LocalNode, check: Callable[[NodeView], list[str]], wait_s: float, parts: Collection[Part] = ()
 ) -> State:
     """Return the state, as soon as ``check`` finds no problems, or after ``wait_s`` seconds."""
     deadline = time.monotonic() + wait_s

@@ -14,7 +14,7 @@ from ..config.service import Service
 from ..config.settings import get_roles
 from ..config.uids import Accounts
 from .api import ApiError, Client, Unreachable, format_path
-from .local import Node
+from .local import LocalNode
 
 #: It runs as a program with a time limit, because a file server that is down blocks each access.
 _CAN_WRITE = 'test -x "$0" && for path; do test ! -e "$path" || test -w "$path" || exit 1; done'
@@ -41,7 +41,7 @@ def _list_writable(client: Client) -> dict[str, tuple[str, str]]:
     }
 
 
-def find_unwritable(node: Node) -> dict[str, str]:
+def find_unwritable(node: LocalNode) -> dict[str, str]:
     """Return repository -> why this node cannot write to its directory. Writes nothing."""
     roots = [os.path.join(node.home, path) for path in to_list(node.settings.get("path.repo"))]
     roles = get_roles(node.settings)

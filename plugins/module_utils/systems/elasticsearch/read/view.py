@@ -11,7 +11,7 @@ from ..config.upgrade import get_index_version
 from ..config.view import NodeView, View
 from ..rules import shards
 from .api import ApiError, Client, Unreachable
-from .local import LOCAL_NODE, Node
+from .local import LOCAL_NODE, LocalNode
 
 _FILTER = (
     "blocks,master_node,nodes.*.name,nodes.*.transport_address,metadata.cluster_uuid,metadata.cluster_coordination,"
@@ -54,7 +54,7 @@ NO_VIEW: View = {
 }
 
 
-def ask_node(node: Node, *, is_running: bool) -> NodeView:
+def ask_node(node: LocalNode, *, is_running: bool) -> NodeView:
     """Return the view of a node, or why it does not answer."""
     view: NodeView = {**NO_VIEW, "running": is_running}
     try:

@@ -34,12 +34,40 @@ def _check_answers(facts: ElasticsearchFacts) -> Iterator[Outcome]:
             yield NotChecked(f"{name} shares a host with another node, and was not asked itself", member.host)
 
 
+_MEMBER_NOT_READY: ElasticsearchRule = Rule(
+    "member-not-ready",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_answers,
+    title="A member could not serve now",
+    consequence="Its clients get no answer",
+    remedy="Read its log",
+    source="Elasticsearch manual: Nodes info API",
+    is_transient=True,
+)
+
+
 def _check_joined(facts: ElasticsearchFacts) -> Iterator[Finding]:
     is_served = bool(list_joined(facts))
     for member, state in _list_running(facts):
         if not state["error"] and not state["master"]:
             finding = _describe(member, state, "it runs, and has no master", "GET _cat/master")
             yield finding if is_served else replace(finding, stake="service")
+
+
+_NO_MASTER: ElasticsearchRule = Rule(
+    "no-master",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_joined,
+    title="A node is in no cluster",
+    consequence="It serves no client, and has no vote",
+    remedy="Read its log. Check its seed hosts, cluster.name and the firewall",
+    source="Elasticsearch manual: Troubleshooting discovery",
+    is_transient=True,
+)
 
 
 def _check_split(facts: ElasticsearchFacts) -> Iterator[Finding]:
@@ -55,10 +83,38 @@ def _check_split(facts: ElasticsearchFacts) -> Iterator[Finding]:
         )
 
 
+_TWO_CLUSTERS: ElasticsearchRule = Rule(
+    "two-clusters",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_split,
+    title="The nodes have formed several clusters",
+    consequence="Clients write to both, and the data cannot be merged",
+    remedy="Export the data of the smaller one, empty its nodes, and let them join",
+    source="elastic/elasticsearch#26301",
+    is_transient=True,
+)
+
+
 def _check_connections(facts: ElasticsearchFacts) -> Iterator[Finding]:
     for member, state in _list_running(facts):
         for name, error in state["unreachable_members"].items():
             yield Finding(member.host, f"cannot open a new connection to {name} ({error})", "", name, member.instance)
+
+
+_MEMBER_UNREACHABLE: ElasticsearchRule = Rule(
+    "member-unreachable",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_connections,
+    title="A node cannot open a new connection to another one",
+    consequence="A restart or an election would fail",
+    remedy="If that node runs, open its transport port in the firewall",
+    source="Elasticsearch manual: Long-lived idle connections",
+    is_transient=True,
+)
 
 
 def _check_certificates(facts: ElasticsearchFacts) -> Iterator[Outcome]:
@@ -69,11 +125,38 @@ def _check_certificates(facts: ElasticsearchFacts) -> Iterator[Outcome]:
             yield _describe(member, state, f"clients cannot trust its certificate: {state['certificate_error']}")
 
 
+_CERTIFICATE_UNTRUSTED: ElasticsearchRule = Rule(
+    "certificate-untrusted",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_certificates,
+    title="Clients cannot trust the certificate of a node",
+    consequence="Clients that check it are not served there",
+    remedy=f"It has to be valid now, for the name or address that clients use. {RENEW_CERTIFICATE}",
+    source="RFC 5280",
+)
+
+
 def _check_votes(facts: ElasticsearchFacts) -> Iterator[Finding]:
     is_intended = is_down_on_purpose(facts)
     for view in list_joined(facts):
         for text in check_votes(view):
             yield Finding("", text, "GET _cluster/state/metadata", is_intended=is_intended, critical_hosts=())
+
+
+_VOTES_MISSING: ElasticsearchRule = Rule(
+    "votes-missing",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_votes,
+    title="The cluster has fewer votes than it should have",
+    consequence="It survives fewer losses",
+    remedy="Start the missing node, or add another one. If all run, see the log of the master",
+    source="Elasticsearch manual: Voting configurations",
+    is_transient=True,
+)
 
 
 def _check_quorum(facts: ElasticsearchFacts) -> Iterator[Finding]:
@@ -96,6 +179,20 @@ def _check_quorum(facts: ElasticsearchFacts) -> Iterator[Finding]:
         )
 
 
+_NO_SPARE_VOTE: ElasticsearchRule = Rule(
+    "no-spare-vote",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_quorum,
+    title="One node is needed for every election",
+    consequence="Without it the cluster has no master, and takes no writes",
+    remedy="Run three master-eligible nodes that may vote",
+    source="elastic/elasticsearch#102509",
+    is_transient=True,
+)
+
+
 def _check_exclusions(facts: ElasticsearchFacts) -> Iterator[Finding]:
     for view in list_best_view(facts):
         for name in view["excluded_voters"]:
@@ -104,99 +201,26 @@ def _check_exclusions(facts: ElasticsearchFacts) -> Iterator[Finding]:
             yield Finding("", f"{name} may not vote", "GET _cluster/state/metadata", name, remedy=remedy)
 
 
+_VOTING_EXCLUSIONS: ElasticsearchRule = Rule(
+    "voting-exclusions",
+    "medium",
+    "failover",
+    needs=["runtime"],
+    check=_check_exclusions,
+    title="A node is excluded from elections",
+    consequence="The cluster has fewer votes than it seems",
+    remedy="Send DELETE _cluster/voting_config_exclusions?wait_for_removal=false",
+    source="Elasticsearch manual: Voting configurations",
+)
+
+
 RULES: Sequence[ElasticsearchRule] = (
-    Rule(
-        "two-clusters",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_split,
-        title="The nodes have formed several clusters",
-        consequence="Clients write to both, and the data cannot be merged",
-        remedy="Export the data of the smaller one, empty its nodes, and let them join",
-        source="elastic/elasticsearch#26301",
-        is_transient=True,
-    ),
-    Rule(
-        "no-master",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_joined,
-        title="A node is in no cluster",
-        consequence="It serves no client, and has no vote",
-        remedy="Read its log. Check its seed hosts, cluster.name and the firewall",
-        source="Elasticsearch manual: Troubleshooting discovery",
-        is_transient=True,
-    ),
-    Rule(
-        "member-not-ready",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_answers,
-        title="A member could not serve now",
-        consequence="Its clients get no answer",
-        remedy="Read its log",
-        source="Elasticsearch manual: Nodes info API",
-        is_transient=True,
-    ),
-    Rule(
-        "certificate-untrusted",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_certificates,
-        title="Clients cannot trust the certificate of a node",
-        consequence="Clients that check it are not served there",
-        remedy=f"It has to be valid now, for the name or address that clients use. {RENEW_CERTIFICATE}",
-        source="RFC 5280",
-    ),
-    Rule(
-        "member-unreachable",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_connections,
-        title="A node cannot open a new connection to another one",
-        consequence="A restart or an election would fail",
-        remedy="If that node runs, open its transport port in the firewall",
-        source="Elasticsearch manual: Long-lived idle connections",
-        is_transient=True,
-    ),
-    Rule(
-        "votes-missing",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_votes,
-        title="The cluster has fewer votes than it should have",
-        consequence="It survives fewer losses",
-        remedy="Start the missing node, or add another one. If all run, see the log of the master",
-        source="Elasticsearch manual: Voting configurations",
-        is_transient=True,
-    ),
-    Rule(
-        "no-spare-vote",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_quorum,
-        title="One node is needed for every election",
-        consequence="Without it the cluster has no master, and takes no writes",
-        remedy="Run three master-eligible nodes that may vote",
-        source="elastic/elasticsearch#102509",
-        is_transient=True,
-    ),
-    Rule(
-        "voting-exclusions",
-        "medium",
-        "failover",
-        needs=["runtime"],
-        check=_check_exclusions,
-        title="A node is excluded from elections",
-        consequence="The cluster has fewer votes than it seems",
-        remedy="Send DELETE _cluster/voting_config_exclusions?wait_for_removal=false",
-        source="Elasticsearch manual: Voting configurations",
-    ),
+    _TWO_CLUSTERS,
+    _NO_MASTER,
+    _MEMBER_NOT_READY,
+    _CERTIFICATE_UNTRUSTED,
+    _MEMBER_UNREACHABLE,
+    _VOTES_MISSING,
+    _NO_SPARE_VOTE,
+    _VOTING_EXCLUSIONS,
 )

@@ -27,6 +27,20 @@ def _check_recovery(facts: ElasticsearchFacts) -> Iterator[Finding]:
         yield Finding("", WAITS_FOR_NODES, _BLOCKS)
 
 
+_RECOVERY_WAITS: ElasticsearchRule = Rule(
+    "recovery-waits",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_recovery,
+    title="The cluster waits for more nodes",
+    consequence="It serves no index",
+    remedy="Start them, or remove gateway.recover_after_* and gateway.expected_* from elasticsearch_config",
+    source="Elasticsearch manual: Local gateway",
+    is_transient=True,
+)
+
+
 def _check_unassigned(facts: ElasticsearchFacts) -> Iterator[Finding]:
     """Each view counts, because each node has waited for its own to be complete."""
     for view in list_joined(facts):
@@ -44,6 +58,20 @@ def _check_unassigned(facts: ElasticsearchFacts) -> Iterator[Finding]:
                     critical_hosts=list_hosts(facts, only_holders),
                 )
                 yield _weigh(finding, kind, copies, has_other_machine=_has_other_machine(facts))
+
+
+_SHARDS_UNASSIGNED: ElasticsearchRule = Rule(
+    "shards-unassigned",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_unassigned,
+    title="A copy of a shard is on no node",
+    consequence="There are fewer copies than planned, or none",
+    remedy="Remove that cause",
+    source="Elasticsearch manual: Red or yellow cluster status",
+    is_transient=True,
+)
 
 
 def _weigh(finding: Finding, kind: str, copies: int, *, has_other_machine: bool) -> Finding:
@@ -91,6 +119,19 @@ def _check_replicas(facts: ElasticsearchFacts) -> Iterator[Finding]:
                 yield _weigh_only_copy(finding, is_declared=is_declared)
 
 
+_NO_REPLICA: ElasticsearchRule = Rule(
+    "no-replica",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_replicas,
+    title="An index has no replica",
+    consequence="With one node, its data is lost",
+    remedy="Set number_of_replicas to 1",
+    source="Elasticsearch manual: Resilience",
+)
+
+
 def _check_placement(facts: ElasticsearchFacts) -> Iterator[Finding]:
     for view in list_best_view(facts):
         machines = {name: address.rpartition(":")[0] for name, address in view["transports"].items()}
@@ -103,6 +144,19 @@ def _check_placement(facts: ElasticsearchFacts) -> Iterator[Finding]:
                 text = f"all copies of a shard of {shorten_reasons(placement['indices'])} are on {places[0]}"
                 finding = Finding("", text, "GET _cat/shards", critical_hosts=list_hosts(facts, placement["holders"]))
                 yield _weigh_only_copy(finding, is_declared=not _has_other_machine(facts))
+
+
+_COPIES_ON_ONE_MACHINE: ElasticsearchRule = Rule(
+    "copies-on-one-machine",
+    "high",
+    "failover",
+    needs=["runtime", "machine"],
+    check=_check_placement,
+    title="All copies of a shard are on one machine",
+    consequence="With that machine, the data is lost",
+    remedy="Set cluster.routing.allocation.same_shard.host, or allocation awareness",
+    source="elastic/elasticsearch#31453",
+)
 
 
 def _merge_placements(facts: ElasticsearchFacts, view: NodeState) -> list[Placement]:
@@ -120,6 +174,19 @@ def _check_write_blocks(facts: ElasticsearchFacts) -> Iterator[Finding]:
             yield Finding("", f"writes to {flooded} are refused, because a disk is or was too full", _BLOCKS)
 
 
+_WRITES_BLOCKED: ElasticsearchRule = Rule(
+    "writes-blocked",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_write_blocks,
+    title="The cluster or an index refuses writes",
+    consequence="Clients get errors, although the cluster may be green",
+    remedy="See GET _cat/allocation, and make room. If the block stays, remove index.blocks.read_only_allow_delete",
+    source="Elasticsearch manual: Index blocks",
+)
+
+
 def _check_read_blocks(facts: ElasticsearchFacts) -> Iterator[Finding]:
     for view in list_best_view(facts):
         if closed := shorten_reasons(view["closed_indices"]):
@@ -128,73 +195,24 @@ def _check_read_blocks(facts: ElasticsearchFacts) -> Iterator[Finding]:
             yield Finding("", f"clients cannot read {unreadable}", _BLOCKS, "index.blocks.read")
 
 
+_INDEX_UNREADABLE: ElasticsearchRule = Rule(
+    "index-unreadable",
+    "medium",
+    "service",
+    needs=["runtime"],
+    check=_check_read_blocks,
+    title="An index is closed, or refuses reads",
+    consequence="Its clients get errors",
+    remedy="If you have not meant that, open the index, or remove index.blocks.read",
+    source="Elasticsearch manual: Index blocks",
+)
+
+
 RULES: Sequence[ElasticsearchRule] = (
-    Rule(
-        "recovery-waits",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_recovery,
-        title="The cluster waits for more nodes",
-        consequence="It serves no index",
-        remedy="Start them, or remove gateway.recover_after_* and gateway.expected_* from elasticsearch_config",
-        source="Elasticsearch manual: Local gateway",
-        is_transient=True,
-    ),
-    Rule(
-        "writes-blocked",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_write_blocks,
-        title="The cluster or an index refuses writes",
-        consequence="Clients get errors, although the cluster may be green",
-        remedy="See GET _cat/allocation, and make room. If the block stays, remove index.blocks.read_only_allow_delete",
-        source="Elasticsearch manual: Index blocks",
-    ),
-    Rule(
-        "shards-unassigned",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_unassigned,
-        title="A copy of a shard is on no node",
-        consequence="There are fewer copies than planned, or none",
-        remedy="Remove that cause",
-        source="Elasticsearch manual: Red or yellow cluster status",
-        is_transient=True,
-    ),
-    Rule(
-        "no-replica",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_replicas,
-        title="An index has no replica",
-        consequence="With one node, its data is lost",
-        remedy="Set number_of_replicas to 1",
-        source="Elasticsearch manual: Resilience",
-    ),
-    Rule(
-        "copies-on-one-machine",
-        "high",
-        "failover",
-        needs=["runtime", "machine"],
-        check=_check_placement,
-        title="All copies of a shard are on one machine",
-        consequence="With that machine, the data is lost",
-        remedy="Set cluster.routing.allocation.same_shard.host, or allocation awareness",
-        source="elastic/elasticsearch#31453",
-    ),
-    Rule(
-        "index-unreadable",
-        "medium",
-        "service",
-        needs=["runtime"],
-        check=_check_read_blocks,
-        title="An index is closed, or refuses reads",
-        consequence="Its clients get errors",
-        remedy="If you have not meant that, open the index, or remove index.blocks.read",
-        source="Elasticsearch manual: Index blocks",
-    ),
+    _RECOVERY_WAITS,
+    _WRITES_BLOCKED,
+    _SHARDS_UNASSIGNED,
+    _NO_REPLICA,
+    _COPIES_ON_ONE_MACHINE,
+    _INDEX_UNREADABLE,
 )

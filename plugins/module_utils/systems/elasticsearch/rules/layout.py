@@ -15,7 +15,7 @@ from ..config.addresses import ANY_ADDRESS, format_transport, is_data_node, is_m
 from ..config.files import get_settings, locate
 from ..config.schema import to_list
 from ..config.settings import SEED_HOSTS, TRANSPORT_HOSTS, get_first_setting, get_roles, get_transport_port
-from ..types import ElasticsearchFacts, ElasticsearchMember, ElasticsearchRule, Files, Member
+from ..types import ClusterNode, ElasticsearchFacts, ElasticsearchMember, ElasticsearchRule, Files
 
 _SET_ZONE = ValueAdvice("Set elasticsearch_zone on all of them", "elasticsearch_zone")
 _SAME_HOST = "cluster.routing.allocation.same_shard.host"
@@ -28,7 +28,7 @@ def list_configured(facts: ElasticsearchFacts) -> list[tuple[ElasticsearchMember
     return [(member, member.files) for member in facts.members if member.files]
 
 
-def describe_node(host: str, files: Files) -> Member:
+def describe_node(host: str, files: Files) -> ClusterNode:
     """Return a node as its files describe it. Its transport address is '' if that is not known."""
     settings = files["settings"]
     return {
@@ -40,11 +40,11 @@ def describe_node(host: str, files: Files) -> Member:
     }
 
 
-def _list_absent(facts: ElasticsearchFacts) -> list[Member]:
+def _list_absent(facts: ElasticsearchFacts) -> list[ClusterNode]:
     return next((files["absent"] for files in facts.files.values()), [])
 
 
-def list_nodes(facts: ElasticsearchFacts) -> list[Member]:
+def list_nodes(facts: ElasticsearchFacts) -> list[ClusterNode]:
     """Return the nodes whose files are known, and in a plan also the absent ones."""
     return [*(describe_node(label, files) for label, files in facts.files.items()), *_list_absent(facts)]
 
@@ -71,6 +71,20 @@ def _check_unique(facts: ElasticsearchFacts) -> Iterator[Finding]:
             if node["transport"] == other["transport"] and node["transport"]:
                 text = f"{hosts} both have {node['transport']} as their transport address"
                 yield Finding(member.host, text, locate(files, *TRANSPORT_HOSTS), "transport")
+
+
+_MEMBERS_COLLIDE: ElasticsearchRule = Rule(
+    "members-collide",
+    "medium",
+    "upkeep",
+    needs=["files"],
+    check=_check_unique,
+    title="Two nodes have the same name or transport address",
+    consequence="They cannot be told apart, so a drain or an election hits the wrong one",
+    remedy="Give each node an address that the others can reach",
+    source="Elasticsearch manual: Node name setting",
+    refusal="always",
+)
 
 
 def _list_transports(facts: ElasticsearchFacts, member: ElasticsearchMember, files: Files) -> set[str]:
@@ -113,6 +127,20 @@ def _check_seeds(facts: ElasticsearchFacts) -> Iterator[Outcome]:
                 yield NotChecked(f"{place}: the seed hosts cannot be resolved, and may not lead to {name}", member.host)
 
 
+_SEED_HOSTS_INCOMPLETE: ElasticsearchRule = Rule(
+    "seed-hosts-incomplete",
+    "medium",
+    "upkeep",
+    needs=["files", "machine"],
+    check=_check_seeds,
+    title="The seed hosts lack a master-eligible node",
+    consequence="After a restart, the node may not find the cluster while another one is down",
+    remedy="List all master-eligible nodes in discovery.seed_hosts",
+    source="Elasticsearch manual: Discovery",
+    refusal="new",
+)
+
+
 def _check_master_count(facts: ElasticsearchFacts) -> Iterator[Finding]:
     count = sum(map(is_master_eligible, list_nodes(facts)))
     if not has_all_nodes(facts):
@@ -125,6 +153,19 @@ def _check_master_count(facts: ElasticsearchFacts) -> Iterator[Finding]:
         yield Finding("", text, level="advice", remedy="Use an odd number")
 
 
+_MASTER_COUNT: ElasticsearchRule = Rule(
+    "master-count",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=_check_master_count,
+    title="The number of master-eligible nodes is too low, or even",
+    consequence="The cluster survives fewer losses than it seems",
+    remedy="Run three; one may be voting_only",
+    source="Elasticsearch manual: Resilience in small clusters",
+)
+
+
 def _check_shared_address(facts: ElasticsearchFacts) -> Iterator[Finding]:
     if all(get_settings(files).get(_SAME_HOST) == "true" for files in facts.files.values()):
         return
@@ -135,6 +176,19 @@ def _check_shared_address(facts: ElasticsearchFacts) -> Iterator[Finding]:
             yield Finding("", text, subject=address, remedy="" if counts.keys() - {address} else _ADD_MACHINE)
 
 
+_NODES_SHARE_MACHINE: ElasticsearchRule = Rule(
+    "nodes-share-machine",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=_check_shared_address,
+    title="Several data nodes have one address",
+    consequence="One machine can get all copies of a shard",
+    remedy=f"Set {_SAME_HOST}: true",
+    source="elastic/elasticsearch#31453",
+)
+
+
 def _check_zones(facts: ElasticsearchFacts) -> Iterator[Finding]:
     data_nodes = [node for node in list_nodes(facts) if is_data_node(node)]
     lacking = [node["host"] for node in data_nodes if not node["zone"]]
@@ -142,63 +196,24 @@ def _check_zones(facts: ElasticsearchFacts) -> Iterator[Finding]:
         yield Finding("", f"some data nodes have no zone: {', '.join(lacking)}")
 
 
+_ZONE_MISSING: ElasticsearchRule = Rule(
+    "zone-missing",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=_check_zones,
+    title="Only some data nodes have a zone",
+    consequence="With allocation awareness, the others get no shards",
+    remedy=_SET_ZONE.text,
+    advises=[_SET_ZONE],
+    source="Elasticsearch manual: Shard allocation awareness",
+)
+
+
 RULES: Sequence[ElasticsearchRule] = (
-    Rule(
-        "members-collide",
-        "medium",
-        "upkeep",
-        needs=["files"],
-        check=_check_unique,
-        title="Two nodes have the same name or transport address",
-        consequence="They cannot be told apart, so a drain or an election hits the wrong one",
-        remedy="Give each node an address that the others can reach",
-        source="Elasticsearch manual: Node name setting",
-        refusal="always",
-    ),
-    Rule(
-        "seed-hosts-incomplete",
-        "medium",
-        "upkeep",
-        needs=["files", "machine"],
-        check=_check_seeds,
-        title="The seed hosts lack a master-eligible node",
-        consequence="After a restart, the node may not find the cluster while another one is down",
-        remedy="List all master-eligible nodes in discovery.seed_hosts",
-        source="Elasticsearch manual: Discovery",
-        refusal="new",
-    ),
-    Rule(
-        "master-count",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=_check_master_count,
-        title="The number of master-eligible nodes is too low, or even",
-        consequence="The cluster survives fewer losses than it seems",
-        remedy="Run three; one may be voting_only",
-        source="Elasticsearch manual: Resilience in small clusters",
-    ),
-    Rule(
-        "nodes-share-machine",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=_check_shared_address,
-        title="Several data nodes have one address",
-        consequence="One machine can get all copies of a shard",
-        remedy=f"Set {_SAME_HOST}: true",
-        source="elastic/elasticsearch#31453",
-    ),
-    Rule(
-        "zone-missing",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=_check_zones,
-        title="Only some data nodes have a zone",
-        consequence="With allocation awareness, the others get no shards",
-        remedy=_SET_ZONE.text,
-        advises=[_SET_ZONE],
-        source="Elasticsearch manual: Shard allocation awareness",
-    ),
+    _MEMBERS_COLLIDE,
+    _SEED_HOSTS_INCOMPLETE,
+    _MASTER_COUNT,
+    _NODES_SHARE_MACHINE,
+    _ZONE_MISSING,
 )

@@ -54,6 +54,19 @@ def _check_room(state: NodeState, slow: Slow) -> Iterator[Outcome]:
             yield Finding("", text, "GET _cat/allocation", name)
 
 
+_NO_ROOM_FOR_LOST_NODE: ElasticsearchRule = Rule(
+    "no-room-for-lost-node",
+    "high",
+    "data",
+    needs=["runtime", "slow"],
+    check=_ask_master("disks", _check_room),
+    title="The other disks cannot hold the shards of a node",
+    consequence="Its copies are not rebuilt, and a full disk makes indices read-only",
+    remedy="Delete indices, or add disks",
+    source="elastic/elasticsearch#25541",
+)
+
+
 def _check_backup(_state: NodeState, slow: Slow) -> Iterator[Outcome]:
     faults = []
     for backup in slow["backups"]:
@@ -67,6 +80,19 @@ def _check_backup(_state: NodeState, slow: Slow) -> Iterator[Outcome]:
             return
     for text in faults or ["there is no snapshot repository"]:
         yield Finding("", text, "GET _snapshot")
+
+
+_NO_BACKUP: ElasticsearchRule = Rule(
+    "no-backup",
+    "advice",
+    "data",
+    needs=["runtime", "slow"],
+    check=_ask_master("backups", _check_backup),
+    title="There is no recent snapshot in another place",
+    consequence="A deletion reaches all replicas at once",
+    remedy="Add a repository on other storage, and run steadfast.ha.elasticsearch_backup regularly",
+    source="Elasticsearch manual: Snapshot and restore",
+)
 
 
 def _check_repositories(facts: ElasticsearchFacts) -> Iterator[Outcome]:
@@ -85,9 +111,35 @@ def _check_repositories(facts: ElasticsearchFacts) -> Iterator[Outcome]:
                     yield Finding("", error, f"POST _snapshot/{name}/_verify", name, is_intended=True)
 
 
+_REPOSITORY_UNWRITABLE: ElasticsearchRule = Rule(
+    "repository-unwritable",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_repositories,
+    title="A node cannot write to a snapshot repository",
+    consequence="Snapshots fail, at the latest when that node takes over a shard",
+    remedy="Mount the same storage on all nodes, and give their account the uid of its owner",
+    source="Elasticsearch manual: Shared file system repository",
+)
+
+
 def _check_deprecations(_state: NodeState, slow: Slow) -> Iterator[Outcome]:
     for text in slow["deprecations"]:
         yield Finding("", text, "GET _migration/deprecations")
+
+
+_DEPRECATED: ElasticsearchRule = Rule(
+    "deprecated",
+    "medium",
+    "upkeep",
+    needs=["runtime", "slow"],
+    check=_ask_master("deprecations", _check_deprecations),
+    title="The cluster uses what the next version refuses",
+    consequence="A node does not start after its upgrade",
+    remedy="Correct that before the next upgrade",
+    source="Elasticsearch manual: Deprecation info API",
+)
 
 
 def _check_keystores(facts: ElasticsearchFacts) -> Iterator[Outcome]:
@@ -99,6 +151,19 @@ def _check_keystores(facts: ElasticsearchFacts) -> Iterator[Outcome]:
                 yield Finding(member.host, text, "GET _ssl/certificates", instance=member.instance)
 
 
+_KEYSTORE_EXPIRES: ElasticsearchRule = Rule(
+    "keystore-expires",
+    "high",
+    "upkeep",
+    needs=["runtime", "slow"],
+    check=_check_keystores,
+    title="A certificate in a PKCS#12 file expires soon",
+    consequence="After that, a node that restarts cannot join",
+    remedy="Renew it",
+    source="Elasticsearch manual: SSL certificate API",
+)
+
+
 def _check_swap(facts: ElasticsearchFacts) -> Iterator[Finding]:
     for member in facts.running:
         slow = member.runtime and member.runtime["slow"]
@@ -108,71 +173,24 @@ def _check_swap(facts: ElasticsearchFacts) -> Iterator[Finding]:
             yield Finding(member.host, text, place, instance=member.instance)
 
 
+_HEAP_CAN_SWAP: ElasticsearchRule = Rule(
+    "heap-can-swap",
+    "medium",
+    "upkeep",
+    needs=["runtime", "slow"],
+    check=_check_swap,
+    title="The heap can be swapped out",
+    consequence="The node pauses for long, and is thrown out of the cluster",
+    remedy="Set bootstrap.memory_lock with LimitMEMLOCK=infinity, or switch swap off",
+    source="Elasticsearch manual: Disable swapping",
+)
+
+
 RULES: Sequence[ElasticsearchRule] = (
-    Rule(
-        "no-room-for-lost-node",
-        "high",
-        "data",
-        needs=["runtime", "slow"],
-        check=_ask_master("disks", _check_room),
-        title="The other disks cannot hold the shards of a node",
-        consequence="Its copies are not rebuilt, and a full disk makes indices read-only",
-        remedy="Delete indices, or add disks",
-        source="elastic/elasticsearch#25541",
-    ),
-    Rule(
-        "repository-unwritable",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_repositories,
-        title="A node cannot write to a snapshot repository",
-        consequence="Snapshots fail, at the latest when that node takes over a shard",
-        remedy="Mount the same storage on all nodes, and give their account the uid of its owner",
-        source="Elasticsearch manual: Shared file system repository",
-    ),
-    Rule(
-        "keystore-expires",
-        "high",
-        "upkeep",
-        needs=["runtime", "slow"],
-        check=_check_keystores,
-        title="A certificate in a PKCS#12 file expires soon",
-        consequence="After that, a node that restarts cannot join",
-        remedy="Renew it",
-        source="Elasticsearch manual: SSL certificate API",
-    ),
-    Rule(
-        "heap-can-swap",
-        "medium",
-        "upkeep",
-        needs=["runtime", "slow"],
-        check=_check_swap,
-        title="The heap can be swapped out",
-        consequence="The node pauses for long, and is thrown out of the cluster",
-        remedy="Set bootstrap.memory_lock with LimitMEMLOCK=infinity, or switch swap off",
-        source="Elasticsearch manual: Disable swapping",
-    ),
-    Rule(
-        "deprecated",
-        "medium",
-        "upkeep",
-        needs=["runtime", "slow"],
-        check=_ask_master("deprecations", _check_deprecations),
-        title="The cluster uses what the next version refuses",
-        consequence="A node does not start after its upgrade",
-        remedy="Correct that before the next upgrade",
-        source="Elasticsearch manual: Deprecation info API",
-    ),
-    Rule(
-        "no-backup",
-        "advice",
-        "data",
-        needs=["runtime", "slow"],
-        check=_ask_master("backups", _check_backup),
-        title="There is no recent snapshot in another place",
-        consequence="A deletion reaches all replicas at once",
-        remedy="Add a repository on other storage, and run steadfast.ha.elasticsearch_backup regularly",
-        source="Elasticsearch manual: Snapshot and restore",
-    ),
+    _NO_ROOM_FOR_LOST_NODE,
+    _REPOSITORY_UNWRITABLE,
+    _KEYSTORE_EXPIRES,
+    _HEAP_CAN_SWAP,
+    _DEPRECATED,
+    _NO_BACKUP,
 )

@@ -18,11 +18,11 @@ from ....pipeline.errors import ValidationError
 from ..change import keystore
 from ..config.generated import BOOTSTRAP_PASSWORD
 from ..config.settings import get_transport_port
-from ..read.local import Node, choose_host, choose_login
+from ..read.local import LocalNode, choose_host, choose_login
 from ..types import Config
 
 
-def load_certificates(node: Node, config: Config, paths: Sequence[str], texts: Sequence[str]) -> None:
+def load_certificates(node: LocalNode, config: Config, paths: Sequence[str], texts: Sequence[str]) -> None:
     """Write CA, key and certificate, and wait until the node uses them. Raises ValidationError.
 
     The server reads all three again when one has changed. So the new certificate shows that it has the CA, too.
@@ -54,7 +54,7 @@ def _read_served_certificate(host: str, port: int, paths: Sequence[str]) -> byte
     return None
 
 
-def change_password(node: Node, config: Config, former_password: str) -> bool:
+def change_password(node: LocalNode, config: Config, former_password: str) -> bool:
     """Set the password of the role's user, unless another node has done so. Return whether anything has changed.
 
     From then on the server ignores bootstrap.password. It is written, too, or the next run would restart the node.

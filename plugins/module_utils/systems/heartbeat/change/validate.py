@@ -22,7 +22,7 @@ from ....daemon.config.model import Configuration
 from ....daemon.config.this_machine import ThisMachine
 from ....host import systemd
 from ....host.files import diff_entries, find_differing, hash_file, read_text, write_atomically
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.network import probe_addresses
 from ....host.process import Run, read_arguments
 from ....parsing.text import TextError, check_no_zero
@@ -112,7 +112,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
     if not config["rendered"]:
         config = {**config, "node_name": read_node_name(config["config_dir"])}
     new, files, unmet, warnings = _check_files(
-        Node(run, config["salt"]), config, is_installed or bool(config["migration"])
+        Inspector(run, config["salt"]), config, is_installed or bool(config["migration"])
     )
     errors = [] if files else [f"{config['config_dir']}/ha.cf is missing, or cannot be read. Let the role write it"]
     unit = systemd.read_unit(run, os.path.basename(config["unit_path"]), *support.UNIT_PROPERTIES)
@@ -190,7 +190,7 @@ def _ignore_key(daemon: Daemon, config: Config) -> Daemon:
 
 
 def _check_files(
-    node: Node, config: Config, is_installed: bool
+    node: Inspector, config: Config, is_installed: bool
 ) -> tuple[Optional[Configuration], Optional[Files], list[Unmet], list[str]]:
     """Check the new files as ``hbctl check --live`` does. Return configuration, facts, unmet and warnings."""
     config_dir = config["config_dir"]

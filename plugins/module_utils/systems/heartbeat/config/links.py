@@ -15,7 +15,7 @@ from ..types import ComputedLink, Link
 
 
 @dataclass(frozen=True)
-class Member:
+class LinkedMember:
     """What the other nodes need to know about a member."""
 
     #: its name in the inventory
@@ -30,7 +30,7 @@ class Member:
 
 
 def compute_links(
-    links: Sequence[Link], local_member: Member, peers: Sequence[Member], vips: Collection[str]
+    links: Sequence[Link], local_member: LinkedMember, peers: Sequence[LinkedMember], vips: Collection[str]
 ) -> list[ComputedLink]:
     """Return device and peer addresses for each entry of ``heartbeat_links``. Raises ValidationError.
 
@@ -48,7 +48,7 @@ def compute_links(
 
 
 def compute_cluster_link(
-    links: Sequence[ComputedLink], local_member: Member, peers: Sequence[Member]
+    links: Sequence[ComputedLink], local_member: LinkedMember, peers: Sequence[LinkedMember]
 ) -> Optional[ComputedLink]:
     """Return the link over the cluster network of the role node, unless another link uses its device.
 
@@ -62,7 +62,7 @@ def compute_cluster_link(
     return {"device": device, "peer_addresses": [peer.cluster_address for peer in peers if peer.cluster_address]}
 
 
-def list_own_addresses(member: Member, vips: Collection[str]) -> list[tuple[str, str]]:
+def list_own_addresses(member: LinkedMember, vips: Collection[str]) -> list[tuple[str, str]]:
     """Return (device, address) for each address that stays on a node, the primary ones of a device first.
 
     An address with a label such as ``eth0:1`` is left out, too: that is how the daemon marks a VIP.
@@ -76,7 +76,7 @@ def list_own_addresses(member: Member, vips: Collection[str]) -> list[tuple[str,
     ]
 
 
-def _find_device(link: Link, variable: str, member: Member, vips: Collection[str]) -> str:
+def _find_device(link: Link, variable: str, member: LinkedMember, vips: Collection[str]) -> str:
     """Return the named device, or the one in the named network, or that of the default route."""
     if link.get("device"):
         return link["device"]
@@ -89,7 +89,7 @@ def _find_device(link: Link, variable: str, member: Member, vips: Collection[str
     return member.default_interface
 
 
-def _find_address(link: Link, variable: str, peer: Member, vips: Collection[str]) -> str:
+def _find_address(link: Link, variable: str, peer: LinkedMember, vips: Collection[str]) -> str:
     """Return the address at which a peer is reached over a link."""
     declared = peer.link_addresses
     # A link without network and device is on the default interface. For a node that is down, one entry is enough.
@@ -122,7 +122,7 @@ def _find_address(link: Link, variable: str, peer: Member, vips: Collection[str]
     )
 
 
-def _find_in_network(network: str, variable: str, member: Member, vips: Collection[str]) -> tuple[str, str]:
+def _find_in_network(network: str, variable: str, member: LinkedMember, vips: Collection[str]) -> tuple[str, str]:
     """Return the first (device, address) of a node in a network."""
     try:
         subnet = ipaddress.ip_network(network, strict=False)

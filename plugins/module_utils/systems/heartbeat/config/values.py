@@ -43,17 +43,19 @@ def compute_values(cluster: HeartbeatCluster) -> dict[str, Values]:
     return values
 
 
-def describe_member(cluster: HeartbeatCluster, host: str) -> links.Member:
+def describe_member(cluster: HeartbeatCluster, host: str) -> links.LinkedMember:
     """Return what is known about a member. For one that is down, that is only what the inventory says."""
     if host in cluster.params:
         params = cluster.params[host]
         state = cluster.states[host]
-        return links.Member(
+        return links.LinkedMember(
             host, state["interfaces"], state["default_interface"], params["link_addresses"], params["cluster_address"]
         )
     variables = cluster.inventory.get(host, {})
     cluster_address = str(variables.get("node_cluster_address") or "").partition("/")[0]
-    return links.Member(host, link_addresses=variables.get("link_addresses") or {}, cluster_address=cluster_address)
+    return links.LinkedMember(
+        host, link_addresses=variables.get("link_addresses") or {}, cluster_address=cluster_address
+    )
 
 
 def _get_node_name(cluster: HeartbeatCluster, host: str) -> str:

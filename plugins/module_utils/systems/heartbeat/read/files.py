@@ -22,7 +22,7 @@ from ....daemon.config.fingerprint import NEWER_SHARED_SETTINGS, select_cluster_
 from ....daemon.config.load import LoadResult
 from ....daemon.config.model import Bcast, Configuration, KeyRing, Mcast, Settings, Ucast
 from ....host.files import FileEntry, read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....pipeline.rendered_files import RenderedFile, format_location
 from ..config.status import STORAGE
 from ..rules.exposure import list_exposures
@@ -68,7 +68,7 @@ class Places:
 
 
 def describe_files(
-    node: Node,
+    node: Inspector,
     loaded: LoadResult,
     source: str,
     places: Places,
@@ -159,7 +159,7 @@ def _sort_errors(
 
 
 def _describe_shared(
-    node: Node, configuration: Configuration, loaded: LoadResult, places: Places, lines: Mapping[str, str]
+    node: Inspector, configuration: Configuration, loaded: LoadResult, places: Places, lines: Mapping[str, str]
 ) -> dict[str, Line]:
     """Return what has to be equal on all nodes, as parsed. Links, logging and fence devices may differ."""
     selected = select_cluster_settings(configuration)

@@ -15,7 +15,7 @@ from ....daemon.directories import CONFIG_DIRECTORY, RUNTIME_DIRECTORY
 from ....host import systemd
 from ....host.exported_files import COMMENT_ANYWHERE, export_text
 from ....host.files import read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.process import HostError, read_arguments
 from ....host.process_table import read_unit_name
 from ..rules.node import Expected
@@ -24,7 +24,7 @@ from .members import HeartbeatMember, list_members
 from .state import Installation, find_linux_ha_pid, read_state
 
 
-def find_states(node: Node) -> list[State]:
+def find_states(node: Inspector) -> list[State]:
     """Return the daemon if it runs, or has a unit and an ha.cf. Raises HostError and OSError."""
     pid = find_linux_ha_pid() or find_daemon_pid(RUNTIME_DIRECTORY) or 0
     options = re.findall(r"--config-dir\w*[= ](\S+)", " ".join(read_arguments(pid)))
@@ -41,7 +41,7 @@ def find_states(node: Node) -> list[State]:
     return [state]
 
 
-def read_export(_node: Node, member: HeartbeatMember) -> dict[str, str]:
+def read_export(_node: Inspector, member: HeartbeatMember) -> dict[str, str]:
     """Return ha.cf, haresources, and id and method of each key, the signing one first. The secrets stay here."""
     directory = os.path.dirname(member.paths[0])
     keyring = parse_authkeys(read_text(f"{directory}/authkeys")).keyring

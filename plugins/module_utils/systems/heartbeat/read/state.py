@@ -19,7 +19,7 @@ from ....daemon.config.model import Failback
 from ....daemon.config.this_machine import ThisMachine
 from ....host import network, systemd
 from ....host.files import read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.listeners import build_offer, read_listeners
 from ....host.process import Run, poll
 from ....host.process_table import is_root_process, read_program
@@ -82,7 +82,7 @@ def _ask_either_daemon(run: Run, ask: Ask, config_dir: str) -> Ask:
 
 
 def read_state(
-    node: Node,
+    node: Inspector,
     ask: Ask,
     expected: Expected,
     wait_s: float = 0.0,
@@ -161,7 +161,7 @@ def _add_services(run: Run, daemon: RunningState, directory: str, loaded: LoadRe
         daemon["loaded_at"] = time.time() if is_loaded else 0.0
 
 
-def _add_files(node: Node, state: State, directory: str, loaded: LoadResult) -> None:
+def _add_files(node: Inspector, state: State, directory: str, loaded: LoadResult) -> None:
     places = Places(directory)
     name = read_node_name(directory)
     state["files"] = describe_files(node, loaded, directory, places, name, is_linux_ha=state["is_linux_ha"])

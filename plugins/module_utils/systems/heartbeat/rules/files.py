@@ -55,11 +55,38 @@ def _check_names(facts: HeartbeatFacts) -> Iterator[Finding]:
             yield Finding(host, f"its name {files['node']} is not in a node line", locate(files, "node"), host)
 
 
+_NODE_NAME_WRONG: HeartbeatRule = Rule(
+    "node-name-wrong",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_names,
+    title="ha.cf does not have the name of the node",
+    consequence="After its next stop, heartbeat does not start",
+    remedy="Write the output of 'uname -n' into the node lines of all members",
+    source="ha.cf(5)",
+    refusal="always",
+)
+
+
 def _check_link_count(facts: HeartbeatFacts) -> Iterator[Finding]:
     for host, files in _list_pairs(facts):
         if len(files["links"]) == 1:
             finding = Finding(host, f"{files['links'][0]} is its only link", locate_links(files))
             yield replace(finding, level="high", stake="data") if _list_unfenced_storage(files) else finding
+
+
+_SINGLE_LINK: HeartbeatRule = Rule(
+    "single-link",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=_check_link_count,
+    title="The members have only one link",
+    consequence="One cable or switch gives two holders",
+    remedy="Add a link over another interface and switch (heartbeat_links)",
+    source=_FAQ,
+)
 
 
 def _check_reach(facts: HeartbeatFacts) -> Iterator[Outcome]:
@@ -84,6 +111,20 @@ def _check_reach(facts: HeartbeatFacts) -> Iterator[Outcome]:
         yield NotChecked(f"{locate_links(files)}: whether a link leads to {peer_host}, because {reason}", host)
 
 
+_NO_LINK_TO_PEER: HeartbeatRule = Rule(
+    "no-link-to-peer",
+    "high",
+    "failover",
+    needs=["files", "machine"],
+    check=_check_reach,
+    title="No link leads to another member",
+    consequence="Both nodes take the addresses",
+    remedy="Add a ucast line with an address of the peer, or use the same multicast group on both",
+    source="ha.cf(5)",
+    refusal="always",
+)
+
+
 def _is_address(text: str) -> bool:
     try:
         ipaddress.ip_address(text)
@@ -99,12 +140,40 @@ def _check_monitoring(facts: HeartbeatFacts) -> Iterator[Finding]:
             yield Finding(host, text, locate(files))
 
 
+_SERVICE_NOT_CHECKED: HeartbeatRule = Rule(
+    "service-not-checked",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=_check_monitoring,
+    title="heartbeat does not check the service",
+    consequence="Unless another program watches it, a dead service keeps its group",
+    remedy=f"{_CHECK_SERVICES.text}. Linux-HA needs a watcher such as monit, or steadfast.ha.heartbeat_migrate",
+    advises=[_CHECK_SERVICES],
+    source=_FAQ,
+)
+
+
 def _check_pings(facts: HeartbeatFacts) -> Iterator[Finding]:
     for host, files in _list_pairs(facts):
         if unwatched := ", ".join(files["unwatched_devices"]):
             yield Finding(host, f"no link and no ping node is on {unwatched}", locate(files), level="medium")
         elif not files["is_network_watched"]:
             yield Finding(host, "it lacks a ping node, or ipfail", locate(files, "ping"))
+
+
+_CLIENT_NETWORK_NOT_CHECKED: HeartbeatRule = Rule(
+    "client-network-not-checked",
+    "advice",
+    "failover",
+    needs=["files"],
+    check=_check_pings,
+    title="Nothing checks the network of the clients",
+    consequence="The groups may stay on a node that clients cannot reach",
+    remedy=f"The interface of the VIP needs a link. {_ADD_PING.text}. {_USE_IPFAIL.text}",
+    advises=[_ADD_PING, _USE_IPFAIL],
+    source=_FAQ,
+)
 
 
 def _check_channels(facts: HeartbeatFacts) -> Iterator[Finding]:
@@ -122,6 +191,19 @@ def _check_channels(facts: HeartbeatFacts) -> Iterator[Finding]:
             yield Finding(host, f"{other.host} also sends to {min(shared)}", locate_links(files))
 
 
+_PORT_SHARED: HeartbeatRule = Rule(
+    "port-shared",
+    "medium",
+    "upkeep",
+    needs=["files", "machine"],
+    check=_check_channels,
+    title="Another cluster uses the same port and group",
+    consequence="The logs fill with failed authentications",
+    remedy="Give each cluster its own udpport or multicast group",
+    source=_FAQ,
+)
+
+
 def _check_initdead(facts: HeartbeatFacts) -> Iterator[Finding]:
     for host, files in facts.files.items():
         initdead_s = files["initdead_ms"] / 1000
@@ -131,11 +213,37 @@ def _check_initdead(facts: HeartbeatFacts) -> Iterator[Finding]:
             yield Finding(host, text, locate(files, "initdead", "deadtime"))
 
 
+_INITDEAD_SHORT: HeartbeatRule = Rule(
+    "initdead-short",
+    "medium",
+    "upkeep",
+    needs=["files"],
+    check=_check_initdead,
+    title="initdead is less than twice deadtime",
+    consequence="After a boot, the node may take over before its network is up",
+    remedy="Raise initdead",
+    source="the sample ha.cf of Linux-HA",
+)
+
+
 def _check_key_mode(facts: HeartbeatFacts) -> Iterator[Finding]:
     for host, files in facts.files.items():
         if files["authkeys_mode"] & 0o077:
             path = f"{files['directory']}/authkeys"
             yield Finding(host, f"it has mode {files['authkeys_mode']:o}", path, command=f"chmod 600 {path}")
+
+
+_AUTHKEYS_OPEN: HeartbeatRule = Rule(
+    "authkeys-open",
+    "high",
+    "access",
+    needs=["files"],
+    check=_check_key_mode,
+    title="Others can read authkeys",
+    consequence="They can pose as a node. After its next stop, heartbeat does not start",
+    remedy="Let only root read it",
+    source="authkeys(5)",
+)
 
 
 def _check_fencing(facts: HeartbeatFacts) -> Iterator[Finding]:
@@ -144,109 +252,28 @@ def _check_fencing(facts: HeartbeatFacts) -> Iterator[Finding]:
             yield Finding(host, f"a group has {name}, and there is no stonith line", files["storage"][name], name)
 
 
+_FENCING_OFF: HeartbeatRule = Rule(
+    "fencing-off",
+    "high",
+    "data",
+    needs=["files"],
+    check=_check_fencing,
+    title="Storage moves without fencing",
+    consequence="After a split, both nodes write to one disk",
+    remedy=_ADD_FENCING.text,
+    advises=[_ADD_FENCING],
+    source=_FAQ,
+)
+
+
 RULES: Sequence[HeartbeatRule] = (
-    Rule(
-        "node-name-wrong",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_names,
-        title="ha.cf does not have the name of the node",
-        consequence="After its next stop, heartbeat does not start",
-        remedy="Write the output of 'uname -n' into the node lines of all members",
-        source="ha.cf(5)",
-        refusal="always",
-    ),
-    Rule(
-        "no-link-to-peer",
-        "high",
-        "failover",
-        needs=["files", "machine"],
-        check=_check_reach,
-        title="No link leads to another member",
-        consequence="Both nodes take the addresses",
-        remedy="Add a ucast line with an address of the peer, or use the same multicast group on both",
-        source="ha.cf(5)",
-        refusal="always",
-    ),
-    Rule(
-        "fencing-off",
-        "high",
-        "data",
-        needs=["files"],
-        check=_check_fencing,
-        title="Storage moves without fencing",
-        consequence="After a split, both nodes write to one disk",
-        remedy=_ADD_FENCING.text,
-        advises=[_ADD_FENCING],
-        source=_FAQ,
-    ),
-    Rule(
-        "authkeys-open",
-        "high",
-        "access",
-        needs=["files"],
-        check=_check_key_mode,
-        title="Others can read authkeys",
-        consequence="They can pose as a node. After its next stop, heartbeat does not start",
-        remedy="Let only root read it",
-        source="authkeys(5)",
-    ),
-    Rule(
-        "single-link",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=_check_link_count,
-        title="The members have only one link",
-        consequence="One cable or switch gives two holders",
-        remedy="Add a link over another interface and switch (heartbeat_links)",
-        source=_FAQ,
-    ),
-    Rule(
-        "service-not-checked",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=_check_monitoring,
-        title="heartbeat does not check the service",
-        consequence="Unless another program watches it, a dead service keeps its group",
-        remedy=f"{_CHECK_SERVICES.text}. Linux-HA needs a watcher such as monit, or steadfast.ha.heartbeat_migrate",
-        advises=[_CHECK_SERVICES],
-        source=_FAQ,
-    ),
-    Rule(
-        "client-network-not-checked",
-        "advice",
-        "failover",
-        needs=["files"],
-        check=_check_pings,
-        title="Nothing checks the network of the clients",
-        consequence="The groups may stay on a node that clients cannot reach",
-        remedy=f"The interface of the VIP needs a link. {_ADD_PING.text}. {_USE_IPFAIL.text}",
-        advises=[_ADD_PING, _USE_IPFAIL],
-        source=_FAQ,
-    ),
-    Rule(
-        "port-shared",
-        "medium",
-        "upkeep",
-        needs=["files", "machine"],
-        check=_check_channels,
-        title="Another cluster uses the same port and group",
-        consequence="The logs fill with failed authentications",
-        remedy="Give each cluster its own udpport or multicast group",
-        source=_FAQ,
-    ),
-    Rule(
-        "initdead-short",
-        "medium",
-        "upkeep",
-        needs=["files"],
-        check=_check_initdead,
-        title="initdead is less than twice deadtime",
-        consequence="After a boot, the node may take over before its network is up",
-        remedy="Raise initdead",
-        source="the sample ha.cf of Linux-HA",
-    ),
+    _NODE_NAME_WRONG,
+    _NO_LINK_TO_PEER,
+    _FENCING_OFF,
+    _AUTHKEYS_OPEN,
+    _SINGLE_LINK,
+    _SERVICE_NOT_CHECKED,
+    _CLIENT_NETWORK_NOT_CHECKED,
+    _PORT_SHARED,
+    _INITDEAD_SHORT,
 )

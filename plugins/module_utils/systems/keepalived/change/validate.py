@@ -19,7 +19,7 @@ from ....catalogue.new_checks import NewCheck, try_new_check
 from ....catalogue.output import format_problem
 from ....host import network, packages, systemd
 from ....host.files import diff_entries, diff_texts, find_differing, is_written_since, read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.process import Run
 from ....pipeline.rendered_files import RenderedFile, format_location, mask_secrets
 from ....pipeline.types import Unmet
@@ -80,7 +80,7 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
     role_files = [path for entry in config["support_files"] for path in entry["path"]]
     check_packages = ["curl"] if config["needs_curl"] and not os.path.exists(CURL) else []
     findings += check_scripts(run, new_document, [*role_files, CURL] if check_packages else role_files)
-    files = describe_files(Node(run, config["salt"]), new_document, parse_header(conf["content"]), findings)
+    files = describe_files(Inspector(run, config["salt"]), new_document, parse_header(conf["content"]), findings)
     errors = unsafe
     if not is_installed and (other_binary := shutil.which("keepalived")):
         errors.append(f"keepalived_binary: {config['binary']} does not exist. Set it to {other_binary}")

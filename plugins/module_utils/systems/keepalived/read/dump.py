@@ -45,7 +45,7 @@ def request_dump(run: Run, pid: int, timeout_s: float) -> Optional[dict[str, Ins
     return _request_file(pid, int(output), "keepalived.json", timeout_s, parse_dump)
 
 
-class Details(NamedTuple):
+class DataDump(NamedTuple):
     """What keepalived.data says of a running daemon, and the JSON dump does not."""
 
     #: the names of the ``vrrp_script`` blocks that it runs
@@ -56,7 +56,7 @@ class Details(NamedTuple):
     without_socket: dict[str, str]
 
 
-def request_details(pid: int, timeout_s: float) -> Optional[Details]:
+def request_details(pid: int, timeout_s: float) -> Optional[DataDump]:
     """Return the checks and sockets of the daemon; None without an answer."""
     try:
         return _request_file(pid, signal.SIGUSR1, "keepalived.data", timeout_s, parse_details)
@@ -116,13 +116,13 @@ def _request_file(
     return None
 
 
-def parse_details(text: str) -> Details:
+def parse_details(text: str) -> DataDump:
     """Return the checks and sockets in keepalived.data. Raises HostError."""
     if "------< Interfaces >------" not in text:
         raise HostError("keepalived.data is not complete")
     blocks = re.findall(r"(?m)^ VRRP Script = (.+)\n((?:   .*\n)*)", text)
     results = {name: lines for name, lines in blocks if not _HAS_NOT_RUN.search(lines)}
-    return Details(
+    return DataDump(
         [name for name, lines in blocks if "Insecure = yes" not in lines],
         {name: _find_user(lines) for name, lines in results.items() if "Status = BAD" in lines},
         dict(_list_instances_without_socket(text)),
@@ -137,7 +137,7 @@ def _list_instances_without_socket(text: str) -> Iterator[tuple[str, str]]:
             yield lines.partition("\n")[0], interface[1]
 
 
-def find_lost_interfaces(details: Details, links: Iterable[Link]) -> dict[str, str]:
+def find_lost_interfaces(details: DataDump, links: Iterable[Link]) -> dict[str, str]:
     """Return instance -> its interface, where that is up and the daemon does not use it.
 
     keepalived closes its sockets when an interface is deleted. Version 2.2.7 does not open them when it is back.

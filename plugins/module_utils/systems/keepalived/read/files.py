@@ -14,7 +14,7 @@ from dataclasses import replace
 
 from ....catalogue.finding import Finding
 from ....catalogue.rules.configs import CONFIG_INVALID
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.secret_lines import mask_after_keywords
 from ..config.calls import is_for_one_node
 from ..config.checks import find_maintenance_file, find_unchecked_instances
@@ -36,7 +36,7 @@ _NOT_COMPARED = (
 )
 
 
-def describe_files(node: Node, document: Document, header: Header, findings: Collection[Finding] = ()) -> Files:
+def describe_files(node: Inspector, document: Document, header: Header, findings: Collection[Finding] = ()) -> Files:
     """Return what the rules need. A keyed hash stands for each password, so equal passwords stay equal.
 
     ``findings`` are those of tests that have looked at the node.
@@ -69,7 +69,7 @@ def describe_files(node: Node, document: Document, header: Header, findings: Col
     }
 
 
-def _list_settings(node: Node, statements: Sequence[Statement], path: str) -> Iterator[tuple[str, Line]]:
+def _list_settings(node: Inspector, statements: Sequence[Statement], path: str) -> Iterator[tuple[str, Line]]:
     """Yield each line by a name such as ``global_defs/vrrp_garp_master_repeat``. An instance is named by its id."""
     for statement in statements:
         if statement.keyword in _NOT_COMPARED or is_for_one_node(statement):
@@ -86,7 +86,7 @@ def _list_settings(node: Node, statements: Sequence[Statement], path: str) -> It
         yield path + statement.keyword, Line(value=shown, location=statement.location, is_digest=not is_plain)
 
 
-def _describe_shared(node: Node, document: Document) -> dict[str, Line]:
+def _describe_shared(node: Inspector, document: Document) -> dict[str, Line]:
     """Return what clients lose in a failover if it differs."""
     servers = find_all(document.statements, "virtual_server", "virtual_server_group")
     lines = sorted(line.words for line in walk_statements(servers))

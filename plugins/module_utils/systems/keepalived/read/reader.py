@@ -10,7 +10,7 @@ from ....catalogue.facts import NODE_PARTS
 from ....catalogue.reader import Reader
 from ....host.exported_files import export_text
 from ....host.files import read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.process import read_arguments
 from ..config.options import DEFAULT_CONFIG_DIR
 from ..config.parser import parse_config
@@ -24,7 +24,7 @@ from .state import Daemon, read_state
 _COMMENT_START = r'(?:"[^"]*"|[^"#!])*[#!]'
 
 
-def find_states(node: Node) -> list[State]:
+def find_states(node: Inspector) -> list[State]:
     """Return each running keepalived; or the one that is installed and has a configuration."""
     states = []
     for process in node.find_root_processes("keepalived"):
@@ -39,7 +39,7 @@ def find_states(node: Node) -> list[State]:
     return states
 
 
-def read_export(_node: Node, member: KeepalivedMember) -> Export:
+def read_export(_node: Inspector, member: KeepalivedMember) -> Export:
     """Return the files of a member. Raises HostError and OSError."""
     text = export_text(member.paths[0], read_text(member.paths[0]), _COMMENT_START)
     includes: dict[str, list[tuple[str, str]]] = {}

@@ -15,7 +15,7 @@ from typing import NamedTuple, Optional
 from ....catalogue.facts import Part
 from ....host import network, systemd
 from ....host.files import read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.listeners import Listener, Offer, build_offer, is_listening_at, list_web_sockets, read_listeners
 from ....host.packages import detect_os_family
 from ....host.process import HostError, Run, poll
@@ -42,7 +42,7 @@ from ..types import State
 from .config_test import check_present_file
 from .drop_rules import add_drop_rules
 from .dropped import find_dropped_misc_checks, find_dropped_scripts, list_misc_checks
-from .dump import Details, find_lost_interfaces, request_details, request_dump, request_misc_programs
+from .dump import DataDump, find_lost_interfaces, request_details, request_dump, request_misc_programs
 from .files import describe_files
 from .lvs import add_paths, add_virtual_services
 from .results import add_results, ask_providers, describe_unwatched
@@ -73,7 +73,7 @@ class Daemon:
 
 
 def read_state(
-    node: Node, daemon: Daemon, parts: Collection[Part] = (), wait_s: float = 0.0, holds: Sequence[str] = ()
+    node: Inspector, daemon: Daemon, parts: Collection[Part] = (), wait_s: float = 0.0, holds: Sequence[str] = ()
 ) -> State:
     """Return the state of this node, as soon as it has no problems or after ``wait_s`` seconds.
 
@@ -104,7 +104,7 @@ class _Reading(NamedTuple):
     header: Header
 
 
-def _add_files(node: Node, reading: _Reading) -> None:
+def _add_files(node: Inspector, reading: _Reading) -> None:
     state = reading.state
     directory = os.path.dirname(state["config_file"])
     for statement in walk_statements(reading.document.statements):
@@ -216,7 +216,7 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
     return _Reading(state, document, header)
 
 
-def _add_checks(state: State, document: Document, details: Optional[Details]) -> None:
+def _add_checks(state: State, document: Document, details: Optional[DataDump]) -> None:
     """Add which checks the daemon runs, and which of them fail."""
     if os.path.exists(TRIAL_FILE):
         state["not_checked"].append("a run has not seen the result of its new checks. Run the playbook again")

@@ -36,6 +36,19 @@ def _check_weights(facts: KeepalivedFacts) -> Iterator[Finding]:
                 )
 
 
+_CHECK_CANNOT_MOVE_VIP: KeepalivedRule = Rule(
+    "check-cannot-move-vip",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_weights,
+    title="A failed check cannot move the VIP",
+    consequence="The service is dead, and the VIP stays there",
+    remedy="Remove weight from the check, so that its failure puts the node into the state fault",
+    source="github.com/acassen/keepalived/issues/2599",
+)
+
+
 def _explain_useless_check(facts: KeepalivedFacts, host: str, files: Files, check: WeightedCheck) -> tuple[str, ...]:
     """Return the end of the text and the remedy, or nothing if the check can move the address."""
     name = check["instance"]
@@ -66,6 +79,19 @@ def _check_tracking(facts: KeepalivedFacts) -> Iterator[Finding]:
             yield Finding(host, text, get_location(router), router["name"])
 
 
+_SERVICE_NOT_CHECKED: KeepalivedRule = Rule(
+    "service-not-checked",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=_check_tracking,
+    title="Nothing checks the service",
+    consequence="If there is a service behind the VIP and it dies, the VIP stays on that node",
+    remedy="If a service runs there, add a vrrp_script and a track_script: health_checks of the instance",
+    source=MANUAL,
+)
+
+
 def _check_services(facts: KeepalivedFacts) -> Iterator[Finding]:
     for host, files, router in list_routers(facts.members):
         # A notify script may start the service.
@@ -74,49 +100,34 @@ def _check_services(facts: KeepalivedFacts) -> Iterator[Finding]:
                 yield Finding(host, f"{unit} is not enabled", subject=unit, command=f"systemctl enable {unit}")
 
 
+_SERVICE_NO_START_AT_BOOT: KeepalivedRule = Rule(
+    "service-no-start-at-boot",
+    "medium",
+    "upkeep",
+    needs=["files", "runtime"],
+    check=_check_services,
+    title="A checked service does not start at boot",
+    consequence="After a reboot, the node cannot take over",
+    remedy="Enable its unit",
+    source="systemctl(1)",
+)
+
+
+_SCRIPT_CANNOT_RUN: KeepalivedRule = Rule(
+    "script-cannot-run",
+    "high",
+    "failover",
+    needs=["files"],
+    check=None,
+    title="A check or a notify script cannot run",
+    consequence="keepalived leaves it out, or takes the node for broken",
+    remedy="Correct its path, mode or user",
+    source="github.com/acassen/keepalived/issues/1322",
+)
+
 RULES: Sequence[KeepalivedRule] = (
-    Rule(
-        "check-cannot-move-vip",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_weights,
-        title="A failed check cannot move the VIP",
-        consequence="The service is dead, and the VIP stays there",
-        remedy="Remove weight from the check, so that its failure puts the node into the state fault",
-        source="github.com/acassen/keepalived/issues/2599",
-    ),
-    Rule(
-        "script-cannot-run",
-        "high",
-        "failover",
-        needs=["files"],
-        check=None,
-        title="A check or a notify script cannot run",
-        consequence="keepalived leaves it out, or takes the node for broken",
-        remedy="Correct its path, mode or user",
-        source="github.com/acassen/keepalived/issues/1322",
-    ),
-    Rule(
-        "service-not-checked",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=_check_tracking,
-        title="Nothing checks the service",
-        consequence="If there is a service behind the VIP and it dies, the VIP stays on that node",
-        remedy="If a service runs there, add a vrrp_script and a track_script: health_checks of the instance",
-        source=MANUAL,
-    ),
-    Rule(
-        "service-no-start-at-boot",
-        "medium",
-        "upkeep",
-        needs=["files", "runtime"],
-        check=_check_services,
-        title="A checked service does not start at boot",
-        consequence="After a reboot, the node cannot take over",
-        remedy="Enable its unit",
-        source="systemctl(1)",
-    ),
+    _CHECK_CANNOT_MOVE_VIP,
+    _SCRIPT_CANNOT_RUN,
+    _SERVICE_NOT_CHECKED,
+    _SERVICE_NO_START_AT_BOOT,
 )

@@ -94,6 +94,20 @@ def _check_agreement(facts: KeepalivedFacts) -> Iterator[Finding]:
             )
 
 
+_INSTANCES_DISAGREE: KeepalivedRule = Rule(
+    "instances-disagree",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_agreement,
+    title="The members disagree about a VRRP instance",
+    consequence="With these files, they drop each other's adverts, or lose an address in a failover",
+    remedy="Make the settings equal",
+    source="RFC 3768, 7.1",
+    refusal="always",
+)
+
+
 def _check_names(facts: KeepalivedFacts) -> Iterator[Finding]:
     for name, routers in _index_instances(facts).items():
         if len({router["name"] for router in routers.values()}) > 1:
@@ -101,6 +115,20 @@ def _check_names(facts: KeepalivedFacts) -> Iterator[Finding]:
                 Value(member=host, value=entry["name"], location=get_location(entry)) for host, entry in routers.items()
             ]
             yield Finding("", "the name of an instance differs", subject=name, values=values)
+
+
+_INSTANCE_NAMES_DIFFER: KeepalivedRule = Rule(
+    "instance-names-differ",
+    "advice",
+    "upkeep",
+    needs=["files"],
+    check=_check_names,
+    title="Members have different names for one instance",
+    consequence="VRRP works, but move and drill do not find the instance on the other members",
+    remedy="Give it one name",
+    source=MANUAL,
+    refusal="new",
+)
 
 
 def _check_priorities(facts: KeepalivedFacts) -> Iterator[Finding]:
@@ -111,6 +139,20 @@ def _check_priorities(facts: KeepalivedFacts) -> Iterator[Finding]:
                 yield Finding(other_host, text, get_location(other, "priority"), f"{name}/{other['priority']}")
 
 
+_EQUAL_PRIORITIES: KeepalivedRule = Rule(
+    "equal-priorities",
+    "medium",
+    "upkeep",
+    needs=["files"],
+    check=_check_priorities,
+    title="Two members have the same priority",
+    consequence="Both may become master for a moment. Then the higher address wins",
+    remedy="Give each node its own",
+    source="RFC 5798, 6.4.3",
+    refusal="new",
+)
+
+
 def _check_peers(facts: KeepalivedFacts) -> Iterator[Finding]:
     for name, routers in _index_instances(facts).items():
         for (host, router), (other_host, other) in itertools.permutations(routers.items(), 2):
@@ -119,6 +161,20 @@ def _check_peers(facts: KeepalivedFacts) -> Iterator[Finding]:
             if router["unicast_peers"] and addresses.isdisjoint(router["unicast_peers"]):
                 text = f"unicast_peer of {name} has no address of {other_host}, so both become master"
                 yield Finding(host, text, get_location(router, "unicast_peer"), name)
+
+
+_UNICAST_PEER_MISSING: KeepalivedRule = Rule(
+    "unicast-peer-missing",
+    "high",
+    "failover",
+    needs=["files", "machine"],
+    check=_check_peers,
+    title="A member sends no adverts to another one",
+    consequence="Both become master",
+    remedy="Add each other member to unicast_peer",
+    source=MANUAL,
+    refusal="always",
+)
 
 
 def _list_networks(facts: KeepalivedFacts, host: str, router: Router) -> list[str]:
@@ -145,6 +201,20 @@ def _check_segments(facts: KeepalivedFacts) -> Iterator[Finding]:
                 yield Finding(host, text, get_location(router, "interface"), name)
 
 
+_NO_COMMON_NETWORK: KeepalivedRule = Rule(
+    "no-common-network",
+    "medium",
+    "failover",
+    needs=["files", "machine"],
+    check=_check_segments,
+    title="Members with multicast are in different networks",
+    consequence="Unless they are on one segment, both become master",
+    remedy="Correct the interface, or use unicast",
+    source="RFC 5798, 5.1.1.2",
+    refusal="new",
+)
+
+
 def _check_router_ids(facts: KeepalivedFacts) -> Iterator[Finding]:
     """A plan knows the other groups from the inventory: see ``change/check.py``."""
     for (host, _files, router), (other_host, _others, rival) in itertools.product(
@@ -158,6 +228,19 @@ def _check_router_ids(facts: KeepalivedFacts) -> Iterator[Finding]:
                 yield Finding(host, text, get_location(router, "virtual_router_id"), router["name"])
 
 
+ROUTER_ID_SHARED: KeepalivedRule = Rule(
+    "router-id-shared",
+    "medium",
+    "upkeep",
+    needs=["files", "machine"],
+    check=_check_router_ids,
+    title="Another group in the subnet has the same router id",
+    consequence="Each group logs an error for every advert of the other, or follows the wrong master",
+    remedy="Give each group its own virtual_router_id",
+    source="github.com/acassen/keepalived/issues/2444",
+)
+
+
 def _check_nopreempt(facts: KeepalivedFacts) -> Iterator[Finding]:
     for host, files, router in list_routers(facts.members):
         if not router["preempts"] and router["name"] in files["initial_masters"]:
@@ -165,11 +248,37 @@ def _check_nopreempt(facts: KeepalivedFacts) -> Iterator[Finding]:
             yield Finding(host, text, get_location(router, "state"), router["name"])
 
 
+_NOPREEMPT_IGNORED: KeepalivedRule = Rule(
+    "nopreempt-ignored",
+    "medium",
+    "upkeep",
+    needs=["files"],
+    check=_check_nopreempt,
+    title="nopreempt has no effect",
+    consequence="The VIP moves back at each reboot",
+    remedy="Write state BACKUP on all members",
+    source=MANUAL,
+)
+
+
 def _check_garp(facts: KeepalivedFacts) -> Iterator[Finding]:
     for host, files, router in list_routers(facts.members):
         keywords = [*router["locations"], *files["global_keywords"]]
         if {"garp_master_refresh", "vrrp_garp_master_refresh", "use_vmac"}.isdisjoint(keywords):
             yield Finding(host, f"{router['name']} has no garp_master_refresh", get_location(router), router["name"])
+
+
+_ARP_NOT_REPEATED: KeepalivedRule = Rule(
+    "arp-not-repeated",
+    "advice",
+    "upkeep",
+    needs=["files"],
+    check=_check_garp,
+    title="The master does not repeat its ARP announcement",
+    consequence="After a short split, clients may keep the wrong host",
+    remedy="Set garp_master_refresh 60. With the role, give the instance 'garp: {master_refresh: 60}'",
+    source="github.com/acassen/keepalived/issues/166",
+)
 
 
 def _check_settings(facts: KeepalivedFacts) -> Iterator[Finding]:
@@ -196,128 +305,47 @@ def _check_settings(facts: KeepalivedFacts) -> Iterator[Finding]:
         yield Finding("", "the files come from different variables", values=shown, level="medium", remedy=remedy)
 
 
+_SETTINGS_DIFFER: KeepalivedRule = Rule(
+    "settings-differ",
+    "advice",
+    "upkeep",
+    needs=["files"],
+    check=_check_settings,
+    title="A line of keepalived.conf differs between members",
+    consequence="After a failover, other settings apply",
+    remedy="Make them equal, unless that is intended",
+    source=MANUAL,
+)
+
+
 def _check_edits(facts: KeepalivedFacts) -> Iterator[Finding]:
     for member in facts.members:
         if member.files and member.files["is_edited"]:
             yield Finding(member.host, "it was changed by hand", member.paths[0], member.host)
 
 
-ROUTER_ID_SHARED: KeepalivedRule = Rule(
-    "router-id-shared",
+_EDITED_BY_HAND: KeepalivedRule = Rule(
+    "edited-by-hand",
     "medium",
     "upkeep",
-    needs=["files", "machine"],
-    check=_check_router_ids,
-    title="Another group in the subnet has the same router id",
-    consequence="Each group logs an error for every advert of the other, or follows the wrong master",
-    remedy="Give each group its own virtual_router_id",
-    source="github.com/acassen/keepalived/issues/2444",
+    needs=["files"],
+    check=_check_edits,
+    title="A file of the role was changed by hand",
+    consequence="The next run replaces it, and keeps a dated copy",
+    remedy="Put the change into the variables, and run steadfast.ha.keepalived",
+    source="the checksum in its header",
 )
 
+
 RULES: Sequence[KeepalivedRule] = (
-    Rule(
-        "instances-disagree",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_agreement,
-        title="The members disagree about a VRRP instance",
-        consequence="With these files, they drop each other's adverts, or lose an address in a failover",
-        remedy="Make the settings equal",
-        source="RFC 3768, 7.1",
-        refusal="always",
-    ),
-    Rule(
-        "unicast-peer-missing",
-        "high",
-        "failover",
-        needs=["files", "machine"],
-        check=_check_peers,
-        title="A member sends no adverts to another one",
-        consequence="Both become master",
-        remedy="Add each other member to unicast_peer",
-        source=MANUAL,
-        refusal="always",
-    ),
-    Rule(
-        "no-common-network",
-        "medium",
-        "failover",
-        needs=["files", "machine"],
-        check=_check_segments,
-        title="Members with multicast are in different networks",
-        consequence="Unless they are on one segment, both become master",
-        remedy="Correct the interface, or use unicast",
-        source="RFC 5798, 5.1.1.2",
-        refusal="new",
-    ),
-    Rule(
-        "equal-priorities",
-        "medium",
-        "upkeep",
-        needs=["files"],
-        check=_check_priorities,
-        title="Two members have the same priority",
-        consequence="Both may become master for a moment. Then the higher address wins",
-        remedy="Give each node its own",
-        source="RFC 5798, 6.4.3",
-        refusal="new",
-    ),
-    Rule(
-        "instance-names-differ",
-        "advice",
-        "upkeep",
-        needs=["files"],
-        check=_check_names,
-        title="Members have different names for one instance",
-        consequence="VRRP works, but move and drill do not find the instance on the other members",
-        remedy="Give it one name",
-        source=MANUAL,
-        refusal="new",
-    ),
+    _INSTANCES_DISAGREE,
+    _UNICAST_PEER_MISSING,
+    _NO_COMMON_NETWORK,
+    _EQUAL_PRIORITIES,
+    _INSTANCE_NAMES_DIFFER,
     ROUTER_ID_SHARED,
-    Rule(
-        "nopreempt-ignored",
-        "medium",
-        "upkeep",
-        needs=["files"],
-        check=_check_nopreempt,
-        title="nopreempt has no effect",
-        consequence="The VIP moves back at each reboot",
-        remedy="Write state BACKUP on all members",
-        source=MANUAL,
-    ),
-    Rule(
-        "arp-not-repeated",
-        "advice",
-        "upkeep",
-        needs=["files"],
-        check=_check_garp,
-        title="The master does not repeat its ARP announcement",
-        consequence="After a short split, clients may keep the wrong host",
-        remedy="Set garp_master_refresh 60. With the role, give the instance 'garp: {master_refresh: 60}'",
-        source="github.com/acassen/keepalived/issues/166",
-    ),
-    Rule(
-        "settings-differ",
-        "advice",
-        "upkeep",
-        needs=["files"],
-        check=_check_settings,
-        title="A line of keepalived.conf differs between members",
-        consequence="After a failover, other settings apply",
-        remedy="Make them equal, unless that is intended",
-        source=MANUAL,
-    ),
-    Rule(
-        "edited-by-hand",
-        "medium",
-        "upkeep",
-        needs=["files"],
-        check=_check_edits,
-        title="A file of the role was changed by hand",
-        consequence="The next run replaces it, and keeps a dated copy",
-        remedy="Put the change into the variables, and run steadfast.ha.keepalived",
-        source="the checksum in its header",
-    ),
+    _NOPREEMPT_IGNORED,
+    _ARP_NOT_REPEATED,
+    _SETTINGS_DIFFER,
+    _EDITED_BY_HAND,
 )

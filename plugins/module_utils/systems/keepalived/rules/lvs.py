@@ -75,6 +75,20 @@ def _check_path(facts: KeepalivedFacts) -> Iterator[Outcome]:
     yield from _list_gaps(facts)
 
 
+_LVS_NO_FORWARDING: KeepalivedRule = Rule(
+    "lvs-no-forwarding",
+    "high",
+    "service",
+    needs=["files", "machine"],
+    check=_check_path,
+    title="LVS uses NAT, and the node forwards no packets",
+    consequence="No answer of a real server reaches its client",
+    remedy="Switch forwarding on, with keepalived_sysctl",
+    advises=list(_SWITCH_ON.values()),
+    source="ipvsadm(8)",
+)
+
+
 def _check_real_servers(facts: KeepalivedFacts) -> Iterator[Outcome]:
     for host, state in list_states(facts).items():
         held = [address for name in state["held_here"] for address in state["instances"][name]["addresses"]]
@@ -94,6 +108,20 @@ def _check_real_servers(facts: KeepalivedFacts) -> Iterator[Outcome]:
                 subject = _name_subject(server["name"])
                 text = f"the virtual server {server['name']} {text}"
                 yield Finding(host, text, subject=subject, level=level, may_stop_clients=not service["serving"])
+
+
+_REAL_SERVER_DOWN: KeepalivedRule = Rule(
+    "real-server-down",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_real_servers,
+    title="A real server of LVS does not serve",
+    consequence="If no other is left, the clients of its virtual server are not served",
+    remedy="Start the service there, or correct its check. The journal of keepalived has the result of each check",
+    source="ipvsadm(8)",
+    is_transient=True,
+)
 
 
 def _check_answers(facts: KeepalivedFacts) -> Iterator[Outcome]:
@@ -118,6 +146,20 @@ def _check_answers(facts: KeepalivedFacts) -> Iterator[Outcome]:
                 yield NotChecked(reason, host, hides_service=not any(service["paths"].values()))
 
 
+_REAL_SERVER_MISROUTED: KeepalivedRule = Rule(
+    "real-server-misrouted",
+    "high",
+    "service",
+    needs=["runtime", "slow"],
+    check=_check_answers,
+    title="A real server of LVS runs, and cannot answer clients",
+    consequence="Its share of the clients is not served",
+    remedy="With NAT, correct its default route. With direct routing, put the VIP on its lo, and listen "
+    "there. Check its firewall, too",
+    source="ipvsadm(8)",
+)
+
+
 def _describe_problem(service: VirtualService) -> str:
     if not service["is_loaded"]:
         return "is not in the kernel, which may lack the module ip_vs"
@@ -135,40 +177,7 @@ def _name_subject(name: str) -> str:
 
 
 RULES: Sequence[KeepalivedRule] = (
-    Rule(
-        "lvs-no-forwarding",
-        "high",
-        "service",
-        needs=["files", "machine"],
-        check=_check_path,
-        title="LVS uses NAT, and the node forwards no packets",
-        consequence="No answer of a real server reaches its client",
-        remedy="Switch forwarding on, with keepalived_sysctl",
-        advises=list(_SWITCH_ON.values()),
-        source="ipvsadm(8)",
-    ),
-    Rule(
-        "real-server-down",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_real_servers,
-        title="A real server of LVS does not serve",
-        consequence="If no other is left, the clients of its virtual server are not served",
-        remedy="Start the service there, or correct its check. The journal of keepalived has the result of each check",
-        source="ipvsadm(8)",
-        is_transient=True,
-    ),
-    Rule(
-        "real-server-misrouted",
-        "high",
-        "service",
-        needs=["runtime", "slow"],
-        check=_check_answers,
-        title="A real server of LVS runs, and cannot answer clients",
-        consequence="Its share of the clients is not served",
-        remedy="With NAT, correct its default route. With direct routing, put the VIP on its lo, and listen "
-        "there. Check its firewall, too",
-        source="ipvsadm(8)",
-    ),
+    _LVS_NO_FORWARDING,
+    _REAL_SERVER_DOWN,
+    _REAL_SERVER_MISROUTED,
 )

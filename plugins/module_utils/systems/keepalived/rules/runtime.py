@@ -50,6 +50,20 @@ def _check_masters(facts: KeepalivedFacts) -> Iterator[Outcome]:
             yield Finding("", f"{name} has no master", subject=name, remedy="Read the logs of the members")
 
 
+_NOT_ONE_MASTER: KeepalivedRule = Rule(
+    "not-one-master",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_masters,
+    title="An instance has two masters, or none",
+    consequence="Some clients reach the wrong host, or none is served",
+    remedy=_LET_VRRP_IN,
+    source="RFC 5798, 6.4",
+    is_transient=True,
+)
+
+
 def _check_answers(facts: KeepalivedFacts) -> Iterator[Finding]:
     states = list_states(facts)
     for host, state in states.items():
@@ -66,9 +80,37 @@ def _check_answers(facts: KeepalivedFacts) -> Iterator[Finding]:
                     yield Finding(host, f"it finds {address} of {name} at {mac}, which is not {master}'s", "", address)
 
 
+_VIP_NOT_ANSWERING: KeepalivedRule = Rule(
+    "vip-not-answering",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_answers,
+    title="No machine, or the wrong one, answers ARP for a VIP",
+    consequence="Clients do not reach the master",
+    remedy="Check the cable and the firewall of the master, and that no other machine has the address",
+    source=_SOURCE,
+    is_transient=True,
+)
+
+
 def _check_placement(facts: KeepalivedFacts) -> Iterator[Finding]:
     for host, state in list_states(facts).items():
         yield from find_misplaced(host, state)
+
+
+_INSTANCE_MISPLACED: KeepalivedRule = Rule(
+    "instance-misplaced",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_placement,
+    title="An instance or its address is not where it should be",
+    consequence="Clients reach the wrong host, or none",
+    remedy="Read the log there. Another program may have added or removed the address",
+    source=_SOURCE,
+    is_transient=True,
+)
 
 
 def _check_settings(facts: KeepalivedFacts) -> Iterator[Finding]:
@@ -92,6 +134,19 @@ def _check_settings(facts: KeepalivedFacts) -> Iterator[Finding]:
             yield Finding("", f"the running {name} differs in {keyword}", subject=name, values=entries)
 
 
+_RUNNING_INSTANCES_DISAGREE: KeepalivedRule = Rule(
+    "running-instances-disagree",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_settings,
+    title="The daemons run an instance with different settings",
+    consequence="They drop each other's adverts, or lose an address in a failover",
+    remedy="Make the files equal, and reload all members at the same time",
+    source="RFC 3768, 7.1",
+)
+
+
 def _check_readiness(facts: KeepalivedFacts) -> Iterator[Finding]:
     states = list_states(facts)
     ready = list_ready_nodes(states)
@@ -103,6 +158,20 @@ def _check_readiness(facts: KeepalivedFacts) -> Iterator[Finding]:
             findings.append(Finding(host, text, remedy=remedy))
         for finding in findings:
             yield replace(finding, critical_hosts=() if len(ready) > 1 else None)
+
+
+_MEMBER_NOT_READY: KeepalivedRule = Rule(
+    "member-not-ready",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_readiness,
+    title="A member could not serve now",
+    consequence="A failover finds no place, or moves the VIP to a node that does not answer",
+    remedy="Repair the service or the interface there",
+    source=_SOURCE,
+    is_transient=True,
+)
 
 
 def _check_master_checks(facts: KeepalivedFacts) -> Iterator[Finding]:
@@ -120,6 +189,20 @@ def _check_master_checks(facts: KeepalivedFacts) -> Iterator[Finding]:
                 text += ". The checked service does not listen"
             command = f"journalctl -e -u {state['unit']}" if state["unit"] else ""
             yield Finding(host, text, subject=name, command=command, level="high" if is_down else None)
+
+
+_CHECK_FAILS_ON_MASTER: KeepalivedRule = Rule(
+    "check-fails-on-master",
+    "medium",
+    "service",
+    needs=["runtime"],
+    check=_check_master_checks,
+    title="A check fails on the master, and the VIP stays",
+    consequence="If the check is right, clients are not served",
+    remedy="Repair what the check tests. Its weight has not moved the VIP",
+    source=_SOURCE,
+    is_transient=True,
+)
 
 
 def list_ready_nodes(states: Mapping[str, State]) -> list[str]:
@@ -178,75 +261,10 @@ def _check_web_ports(host: str, offer: Offer, at_master: Offer) -> Iterator[Find
 
 
 RULES: Sequence[KeepalivedRule] = (
-    Rule(
-        "not-one-master",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_masters,
-        title="An instance has two masters, or none",
-        consequence="Some clients reach the wrong host, or none is served",
-        remedy=_LET_VRRP_IN,
-        source="RFC 5798, 6.4",
-        is_transient=True,
-    ),
-    Rule(
-        "vip-not-answering",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_answers,
-        title="No machine, or the wrong one, answers ARP for a VIP",
-        consequence="Clients do not reach the master",
-        remedy="Check the cable and the firewall of the master, and that no other machine has the address",
-        source=_SOURCE,
-        is_transient=True,
-    ),
-    Rule(
-        "instance-misplaced",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_placement,
-        title="An instance or its address is not where it should be",
-        consequence="Clients reach the wrong host, or none",
-        remedy="Read the log there. Another program may have added or removed the address",
-        source=_SOURCE,
-        is_transient=True,
-    ),
-    Rule(
-        "check-fails-on-master",
-        "medium",
-        "service",
-        needs=["runtime"],
-        check=_check_master_checks,
-        title="A check fails on the master, and the VIP stays",
-        consequence="If the check is right, clients are not served",
-        remedy="Repair what the check tests. Its weight has not moved the VIP",
-        source=_SOURCE,
-        is_transient=True,
-    ),
-    Rule(
-        "running-instances-disagree",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_settings,
-        title="The daemons run an instance with different settings",
-        consequence="They drop each other's adverts, or lose an address in a failover",
-        remedy="Make the files equal, and reload all members at the same time",
-        source="RFC 3768, 7.1",
-    ),
-    Rule(
-        "member-not-ready",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_readiness,
-        title="A member could not serve now",
-        consequence="A failover finds no place, or moves the VIP to a node that does not answer",
-        remedy="Repair the service or the interface there",
-        source=_SOURCE,
-        is_transient=True,
-    ),
+    _NOT_ONE_MASTER,
+    _VIP_NOT_ANSWERING,
+    _INSTANCE_MISPLACED,
+    _CHECK_FAILS_ON_MASTER,
+    _RUNNING_INSTANCES_DISAGREE,
+    _MEMBER_NOT_READY,
 )

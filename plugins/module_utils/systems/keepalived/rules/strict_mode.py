@@ -27,6 +27,19 @@ def _check_members(facts: KeepalivedFacts) -> Iterator[Finding]:
                 yield replace(finding, may_stop_clients=bool(state and state["error"]))
 
 
+STRICT_MODE: KeepalivedRule = Rule(
+    "strict-mode",
+    "medium",
+    "service",
+    needs=["files"],
+    check=_check_members,
+    title="vrrp_strict or no_accept drops packets for the VIP",
+    consequence="The VIP is there, and does not answer",
+    remedy="Remove vrrp_strict, strict_mode and no_accept, unless the hosts only route. Then restart keepalived",
+    source="github.com/acassen/keepalived/issues/1373",
+)
+
+
 def _locate_settings(files: Files) -> dict[str, str]:
     """Return each instance that drops packets -> the line that makes it do so."""
     locations = {}
@@ -77,16 +90,3 @@ def _judge_backup(facts: KeepalivedFacts, state: State, name: str, finding: Find
         stake="failover",
         critical_hosts=[master.host for master in masters],
     )
-
-
-STRICT_MODE: KeepalivedRule = Rule(
-    "strict-mode",
-    "medium",
-    "service",
-    needs=["files"],
-    check=_check_members,
-    title="vrrp_strict or no_accept drops packets for the VIP",
-    consequence="The VIP is there, and does not answer",
-    remedy="Remove vrrp_strict, strict_mode and no_accept, unless the hosts only route. Then restart keepalived",
-    source="github.com/acassen/keepalived/issues/1373",
-)

@@ -14,7 +14,7 @@ from ....pipeline.operations.adoption import Adoption
 from ....pipeline.types import Value
 from ..config.corosync.changes import compare_keys
 from ..config.corosync.options import get_crypto, get_transport
-from ..config.corosync.parser import Keys, Node, index_nodes, parse_config
+from ..config.corosync.parser import CorosyncNode, Keys, index_nodes, parse_config
 from ..config.layout import DEFAULT_LAYOUT
 from ..read.reader import AGENT_PACKAGES, PACKAGES
 from ..types import NodeExport, PacemakerFacts, PacemakerMember, State
@@ -91,7 +91,10 @@ def adopt_cluster(facts: PacemakerFacts, exports: Mapping[str, NodeExport]) -> A
 
 
 def _declare_nodes(
-    adoption: Adoption, states: Mapping[str, State], nodes: Mapping[str, Node], exports: Mapping[str, NodeExport]
+    adoption: Adoption,
+    states: Mapping[str, State],
+    nodes: Mapping[str, CorosyncNode],
+    exports: Mapping[str, NodeExport],
 ) -> None:
     adoption.set_by_host("pacemaker_node_name", {host: node.name for host, node in nodes.items()})
     adoption.set_by_host("pacemaker_node_id", {host: state["corosync"]["id"] for host, state in states.items()})

@@ -14,7 +14,7 @@ from functools import cached_property
 
 from ....pipeline.errors import raise_errors
 from ..types import PacemakerCluster, Params, State
-from .corosync.parser import Keys, Node, index_nodes
+from .corosync.parser import CorosyncNode, Keys, index_nodes
 from .layout import get_cib_path, get_config_path
 from .nodes import list_own_addresses
 from .status import CibSummary
@@ -41,10 +41,10 @@ class Machine:
         return self.state["cib"]
 
     @cached_property
-    def nodes(self) -> dict[int, Node]:
+    def nodes(self) -> dict[int, CorosyncNode]:
         """The nodes of this machine's cluster. Without corosync.conf, a CIB with resources still has their names."""
         names = self.cib["nodes"] if self.cib["resources"] else {}
-        return index_nodes(self.keys) or {int(node_id): Node(name, {}) for node_id, name in names.items()}
+        return index_nodes(self.keys) or {int(node_id): CorosyncNode(name, {}) for node_id, name in names.items()}
 
     @property
     def cluster_name(self) -> str:
@@ -85,7 +85,7 @@ class Identity:
     coordinator: str
     #: host -> why its files are set aside
     resets: Mapping[str, str]
-    nodes: Mapping[int, Node] = field(default_factory=dict)
+    nodes: Mapping[int, CorosyncNode] = field(default_factory=dict)
     authkey: str = ""
     #: member -> its node id, for the members that have one
     node_ids: Mapping[str, int] = field(default_factory=dict)
@@ -185,7 +185,7 @@ def _select_cluster_machines(cluster: PacemakerCluster, machines: Sequence[Machi
     return [best, *(peer for peer in peers[best] if peer is not best)] if best else []
 
 
-def _is_same_node(left: Node, right: Node) -> bool:
+def _is_same_node(left: CorosyncNode, right: CorosyncNode) -> bool:
     return left.name == right.name or not set(left.addresses.values()).isdisjoint(right.addresses.values())
 
 
@@ -220,12 +220,12 @@ def _is_same_cluster(left: Machine, right: Machine) -> bool:
     return common_nodes > 1
 
 
-def _get_node_settings(node: Node) -> tuple[object, ...]:
+def _get_node_settings(node: CorosyncNode) -> tuple[object, ...]:
     return node.name, node.addresses, node.votes
 
 
 def _match_node_ids(
-    cluster: PacemakerCluster, nodes: Mapping[int, Node], machines: Sequence[Machine], peers: Sequence[Machine]
+    cluster: PacemakerCluster, nodes: Mapping[int, CorosyncNode], machines: Sequence[Machine], peers: Sequence[Machine]
 ) -> dict[str, int]:
     """Return member -> its id among ``nodes``. ``peers`` are the machines that have files of that cluster."""
     # the most reliable evidence comes first
@@ -241,7 +241,7 @@ def _match_node_ids(
     for host in cluster.members:
         claims += [(host, node_id) for node_id, node in nodes.items() if node.name == get_node_name(cluster, host)]
     for machine in machines:
-        declared = Node(machine.state["host_name"], dict(enumerate(machine.params["addresses"])))
+        declared = CorosyncNode(machine.state["host_name"], dict(enumerate(machine.params["addresses"])))
         claims += [(machine.host, node_id) for node_id, node in nodes.items() if _is_same_node(node, declared)]
     for peer in peers:
         in_own_file = [node_id for node_id, node in peer.nodes.items() if node.name == peer.params["node_name"]]

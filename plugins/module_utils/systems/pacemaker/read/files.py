@@ -14,7 +14,7 @@ from xml.etree.ElementTree import Element
 from ....catalogue.finding import Finding, FindingData
 from ....catalogue.rules.configs import CONFIG_INVALID
 from ....host.files import hash_file, read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....parsing.text import encode_text
 from ....trust.files import describe_unsafe_files
 from ..config.cib.existing import read_properties
@@ -60,7 +60,7 @@ def turn_logging_off(text: str) -> str:
     return text if "logging.to_syslog" in keys else f"{text}\nlogging {{\nto_syslog: no\n}}\n"
 
 
-def read_files(node: Node, cli: Cli, state: State, cib: Optional[Element]) -> NodeFiles:
+def read_files(node: Inspector, cli: Cli, state: State, cib: Optional[Element]) -> NodeFiles:
     """Return the files of this node without their secrets. Raises HostError and OSError."""
     path = get_config_path(state["layout"])
     key_path = state["corosync"]["file"]["keys"].get("totem.keyfile", get_key_path(state["layout"]))
@@ -75,7 +75,7 @@ def read_files(node: Node, cli: Cli, state: State, cib: Optional[Element]) -> No
     return files
 
 
-def describe_files(node: Node, state: State, text: str, cib: Optional[Element]) -> NodeFiles:
+def describe_files(node: Inspector, state: State, text: str, cib: Optional[Element]) -> NodeFiles:
     """Return what the text of corosync.conf and a CIB say. ``node.mask`` knows their secrets afterwards."""
     files = NodeFiles(text="", key_path="", key_digest="", cib=None, findings=[], not_checked=[])
     try:
@@ -109,7 +109,7 @@ def describe_cib(setup: Setup) -> CibFacts:
     )
 
 
-def _test_corosync_conf(node: Node, cli: Cli, path: str, files: NodeFiles) -> None:
+def _test_corosync_conf(node: Inspector, cli: Cli, path: str, files: NodeFiles) -> None:
     # In corosync 2, -t has no -c.
     if "version '3" not in cli.try_output("corosync", "-v"):
         files["not_checked"].append("corosync.conf was not tested, because that needs corosync 3")

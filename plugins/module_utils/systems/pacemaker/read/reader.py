@@ -13,7 +13,7 @@ from ....catalogue.facts import NODE_PARTS
 from ....catalogue.reader import Reader
 from ....host.exported_files import COMMENT_ON_OWN_LINE, export_text
 from ....host.files import read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.packages import detect_os_family, find_missing
 from ....host.process import HostError
 from ....host.secret_lines import mask_after_keywords
@@ -38,12 +38,12 @@ AGENT_PACKAGES = (
 )
 
 
-def build_cli(node: Node) -> Cli:
+def build_cli(node: Inspector) -> Cli:
     """Return Pacemaker's tools. None that a check-up uses reads its standard input."""
     return Cli(lambda arguments, _stdin: node.run(arguments), tempfile.gettempdir())
 
 
-def find_states(node: Node) -> list[State]:
+def find_states(node: Inspector) -> list[State]:
     """Return this node, if corosync runs or is configured. Raises HostError and OSError."""
     corosync = node.find_root_processes("corosync")
     pacemaker = node.find_root_processes("pacemakerd")
@@ -66,7 +66,7 @@ def find_states(node: Node) -> list[State]:
     return [state]
 
 
-def _hide_secrets(node: Node, state: State) -> None:
+def _hide_secrets(node: Inspector, state: State) -> None:
     """A run needs these values to plan a reload, and hides its states. Those of a check-up are not hidden."""
     for key in state["corosync"]["file"]["secret_keys"]:
         for settings in (state["corosync"]["loaded"], state["corosync"]["file"]["keys"]):
@@ -77,7 +77,7 @@ def _hide_secrets(node: Node, state: State) -> None:
     state.update(check_node(state))
 
 
-def read_export(node: Node, member: PacemakerMember) -> NodeExport:
+def read_export(node: Inspector, member: PacemakerMember) -> NodeExport:
     """Return corosync.conf, the packages, and the CIB without its secrets. Raises HostError and OSError."""
     export = Export(build_cli(node).query_cib(), is_exact=True)
     names = [*PACKAGES, *AGENT_PACKAGES]

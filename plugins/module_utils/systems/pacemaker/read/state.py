@@ -14,7 +14,7 @@ from xml.etree.ElementTree import Element
 from ....catalogue.facts import Part
 from ....host import network, systemd
 from ....host.files import hash_file, read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.listeners import read_listeners
 from ....host.process import HostError, poll
 from ....host.process_table import read_processes
@@ -66,7 +66,7 @@ class Query:
     asks_fence_devices: bool = False
 
 
-def read_state(node: Node, cli: Cli, query: Query) -> State:
+def read_state(node: Inspector, cli: Cli, query: Query) -> State:
     """Return the state of this node. Raises ValidationError, HostError and OSError."""
     state, cib = poll(lambda: _read_runtime(cli, query), lambda result: _is_final(result[0]), query.wait_s, 1)
     if query.wait_s and any(find_unpromotable(state)) and _is_final(state):

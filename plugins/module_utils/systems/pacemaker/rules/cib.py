@@ -65,6 +65,19 @@ def _check_duplicate_units(setup: Setup) -> Iterator[Finding]:
             )
 
 
+_RESOURCE_CONFLICT: PacemakerRule = Rule(
+    "resource-conflict",
+    "high",
+    "failover",
+    needs=["files"],
+    check=InCib([_check_cloned_filesystem, _check_duplicate_addresses, _check_duplicate_units]),
+    title="An address, a unit or a disk is used twice",
+    consequence="The resources stop each other, or destroy the filesystem",
+    remedy="Give each address, unit and local filesystem to one resource",
+    source=MANUAL,
+)
+
+
 def _check_monitors(setup: Setup) -> Iterator[Finding]:
     default = setup.read_defaults("op_defaults").get("enabled")
     for primitive in setup.primitives:
@@ -82,6 +95,19 @@ def _check_monitors(setup: Setup) -> Iterator[Finding]:
                 # The loss of a machine is noticed without it.
                 critical_hosts=(),
             )
+
+
+_RESOURCE_WITHOUT_MONITOR: PacemakerRule = Rule(
+    "resource-without-monitor",
+    "high",
+    "failover",
+    needs=["files"],
+    check=InCib([_check_monitors]),
+    title="A resource has no monitor",
+    consequence="Its failure goes unnoticed",
+    remedy="Add a monitor operation, or enable it",
+    source=MANUAL,
+)
 
 
 def _get_link_attribute(primitive: Primitive) -> str:
@@ -119,39 +145,22 @@ def _check_link_monitors(setup: Setup) -> Iterator[Finding]:
             )
 
 
+_ADDRESS_WITHOUT_LINK_MONITOR: PacemakerRule = Rule(
+    "address-without-link-monitor",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=InCib([_check_link_monitors]),
+    title="An address does not follow the loss of its network",
+    consequence="The other link keeps the node in the cluster, and clients get no answer",
+    remedy="Add a ping or ethmonitor resource with a location rule",
+    advises=[_MONITOR_LINK],
+    source=MANUAL,
+)
+
+
 RULES: Sequence[PacemakerRule] = (
-    Rule(
-        "resource-conflict",
-        "high",
-        "failover",
-        needs=["files"],
-        check=InCib([_check_cloned_filesystem, _check_duplicate_addresses, _check_duplicate_units]),
-        title="An address, a unit or a disk is used twice",
-        consequence="The resources stop each other, or destroy the filesystem",
-        remedy="Give each address, unit and local filesystem to one resource",
-        source=MANUAL,
-    ),
-    Rule(
-        "resource-without-monitor",
-        "high",
-        "failover",
-        needs=["files"],
-        check=InCib([_check_monitors]),
-        title="A resource has no monitor",
-        consequence="Its failure goes unnoticed",
-        remedy="Add a monitor operation, or enable it",
-        source=MANUAL,
-    ),
-    Rule(
-        "address-without-link-monitor",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=InCib([_check_link_monitors]),
-        title="An address does not follow the loss of its network",
-        consequence="The other link keeps the node in the cluster, and clients get no answer",
-        remedy="Add a ping or ethmonitor resource with a location rule",
-        advises=[_MONITOR_LINK],
-        source=MANUAL,
-    ),
+    _RESOURCE_CONFLICT,
+    _RESOURCE_WITHOUT_MONITOR,
+    _ADDRESS_WITHOUT_LINK_MONITOR,
 )

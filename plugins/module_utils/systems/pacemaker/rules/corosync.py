@@ -37,6 +37,19 @@ def _check_link_count(facts: PacemakerFacts) -> Iterator[Finding]:
         yield replace(finding, host=host)
 
 
+_SINGLE_LINK: PacemakerRule = Rule(
+    "single-link",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=_check_link_count,
+    title="corosync has one link",
+    consequence="One cable or switch splits the cluster, unless the network itself is redundant",
+    remedy="Add ring1_addr on another network",
+    source="corosync.conf(5)",
+)
+
+
 def _check_two_nodes(facts: PacemakerFacts) -> Iterator[Finding]:
     cib = find_newest_cib(facts)
     for host, files in facts.files.items():
@@ -62,6 +75,19 @@ def _check_two_nodes(facts: PacemakerFacts) -> Iterator[Finding]:
             yield replace(finding, host=host, stake="data")
 
 
+_TWO_NODE_QUORUM: PacemakerRule = Rule(
+    "two-node-quorum",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_two_nodes,
+    title="Two nodes lack two_node or wait_for_all",
+    consequence="The loss of one node stops both, or both start alone",
+    remedy="Set two_node: 1 and leave wait_for_all on, or add a quorum device",
+    source="votequorum(5)",
+)
+
+
 def _check_qnetd_host(facts: PacemakerFacts) -> Iterator[Finding]:
     hosts = {get_own_name(state): host for host, state in facts.runtimes.items()}
     for host, files in facts.files.items():
@@ -74,12 +100,38 @@ def _check_qnetd_host(facts: PacemakerFacts) -> Iterator[Finding]:
                 yield replace(finding, host=host, critical_hosts=[hosts.get(node.name, node.name)])
 
 
+_QUORUM_DEVICE_ON_MEMBER: PacemakerRule = Rule(
+    "quorum-device-on-member",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_qnetd_host,
+    title="The quorum device runs on a member",
+    consequence="Its vote is missing when that node fails",
+    remedy="Run corosync-qnetd on a third host",
+    source="corosync-qdevice(8)",
+)
+
+
 def _check_token_timeout(files: Files) -> Iterator[Finding]:
     if get_number(files.corosync.keys, "totem.token", _SHORTEST_TOKEN_MS) < _SHORTEST_TOKEN_MS:
         text = f"with a token below {_SHORTEST_TOKEN_MS} ms, a node that is only busy can be fenced"
         yield report_line(
             files, files.corosync.find_line("totem.token"), "", text, "Raise it", variable="pacemaker_totem"
         )
+
+
+_SHORT_TOKEN: PacemakerRule = Rule(
+    "short-token",
+    "medium",
+    "upkeep",
+    needs=["files"],
+    check=InCorosyncConf([_check_token_timeout]),
+    title="The token timeout is very short",
+    consequence="A node that is only busy is fenced",
+    remedy="Set token to 3000 or more",
+    source="corosync.conf(5)",
+)
 
 
 def _check_unknown_options(files: Files) -> Iterator[Finding]:
@@ -91,60 +143,23 @@ def _check_unknown_options(files: Files) -> Iterator[Finding]:
             yield report_line(files, files.corosync.find_line(key), key, text, remedy)
 
 
+_UNKNOWN_OPTION: PacemakerRule = Rule(
+    "unknown-option",
+    "medium",
+    "upkeep",
+    needs=["files"],
+    check=InCorosyncConf([_check_unknown_options]),
+    title="corosync.conf has an option that corosync does not know",
+    consequence="The setting has no effect, and corosync says nothing",
+    remedy="Check its name and its section",
+    source="corosync.conf(5)",
+)
+
+
 RULES: Sequence[PacemakerRule] = (
-    Rule(
-        "two-node-quorum",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_two_nodes,
-        title="Two nodes lack two_node or wait_for_all",
-        consequence="The loss of one node stops both, or both start alone",
-        remedy="Set two_node: 1 and leave wait_for_all on, or add a quorum device",
-        source="votequorum(5)",
-    ),
-    Rule(
-        "quorum-device-on-member",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_qnetd_host,
-        title="The quorum device runs on a member",
-        consequence="Its vote is missing when that node fails",
-        remedy="Run corosync-qnetd on a third host",
-        source="corosync-qdevice(8)",
-    ),
-    Rule(
-        "single-link",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=_check_link_count,
-        title="corosync has one link",
-        consequence="One cable or switch splits the cluster, unless the network itself is redundant",
-        remedy="Add ring1_addr on another network",
-        source="corosync.conf(5)",
-    ),
-    Rule(
-        "short-token",
-        "medium",
-        "upkeep",
-        needs=["files"],
-        check=InCorosyncConf([_check_token_timeout]),
-        title="The token timeout is very short",
-        consequence="A node that is only busy is fenced",
-        remedy="Set token to 3000 or more",
-        source="corosync.conf(5)",
-    ),
-    Rule(
-        "unknown-option",
-        "medium",
-        "upkeep",
-        needs=["files"],
-        check=InCorosyncConf([_check_unknown_options]),
-        title="corosync.conf has an option that corosync does not know",
-        consequence="The setting has no effect, and corosync says nothing",
-        remedy="Check its name and its section",
-        source="corosync.conf(5)",
-    ),
+    _TWO_NODE_QUORUM,
+    _QUORUM_DEVICE_ON_MEMBER,
+    _SINGLE_LINK,
+    _SHORT_TOKEN,
+    _UNKNOWN_OPTION,
 )

@@ -13,7 +13,7 @@ from ..config.corosync import qdevice, timers
 from ..config.corosync.options import count_device_votes, find_node_line, get_crypto, get_transport, is_option_enabled
 from ..config.corosync.parser import (
     MAX_LINKS,
-    Node,
+    CorosyncNode,
     get_declared_link,
     get_effective_link,
     get_number,
@@ -105,7 +105,7 @@ def _check_nodes(files: Files) -> Iterator[Finding]:
             )
 
 
-def _format_links(node: Node) -> str:
+def _format_links(node: CorosyncNode) -> str:
     return ", ".join(map(str, node.addresses)) or "none"
 
 

@@ -63,6 +63,20 @@ def _check_fencing_enabled(setup: Setup) -> Iterator[Finding]:
         yield Finding("", "fencing is off, so after a split or a hang two nodes can run the same resource")
 
 
+_FENCING_OFF: PacemakerRule = Rule(
+    "fencing-off",
+    "medium",
+    "data",
+    needs=["files"],
+    check=InCib([_check_fencing_enabled]),
+    title="Fencing is switched off",
+    consequence="After a split or a hang, two nodes run the same resource and write to the same data",
+    remedy="Add a fence device for each node (pacemaker_fence_devices), test it, and switch fencing on "
+    "(remove pacemaker_without_fencing)",
+    source=MANUAL,
+)
+
+
 def _check_fence_coverage(setup: Setup) -> Iterator[Finding]:
     if setup.is_disabled("stonith-enabled"):
         return
@@ -84,6 +98,19 @@ class _Coverage(InCib):
         return super().__call__(facts)
 
 
+_NODE_WITHOUT_FENCE_DEVICE: PacemakerRule = Rule(
+    "node-without-fence-device",
+    "high",
+    "failover",
+    needs=[],
+    check=_Coverage([_check_fence_coverage]),
+    title="No device can fence a node",
+    consequence="If that node fails, nothing is taken over",
+    remedy="Add the node to pcmk_host_list or pcmk_host_map of a started device",
+    source=MANUAL,
+)
+
+
 def _check_plugs(setup: Setup) -> Iterator[Finding]:
     """Yield where the plug of a node has the name of another node, or is the plug of another node, too."""
     names = {name.lower() for name in setup.members}
@@ -103,6 +130,19 @@ def _check_plugs(setup: Setup) -> Iterator[Finding]:
             if victim != node:
                 text = f"{get_id(device)} fences {node} through the plug or board of {victim}"
                 yield Finding("", text, subject=node, critical_hosts=[node])
+
+
+_FENCE_WRONG_PLUG: PacemakerRule = Rule(
+    "fence-wrong-plug",
+    "high",
+    "failover",
+    needs=["files"],
+    check=InCib([_check_plugs]),
+    title="A fence device switches the wrong node",
+    consequence="A healthy node is switched off, and the failed one runs on",
+    remedy="Correct plug, ip or pcmk_host_map, and fence each node once as a test",
+    source=MANUAL,
+)
 
 
 def _check_fence_race(setup: Setup) -> Iterator[Finding]:
@@ -128,6 +168,19 @@ def _check_fence_race(setup: Setup) -> Iterator[Finding]:
             f"after a split, {' and '.join(setup.members)} fence each other at the same time, and both may stay off",
             remedy=f"Set 'pcmk_delay_base: {first}:10s' on the device of {first}, and no delay for the other node",
         )
+
+
+_FENCE_RACE: PacemakerRule = Rule(
+    "fence-race",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=InCib([_check_fence_race]),
+    title="Two nodes fence each other at the same time",
+    consequence="After a split, both may be switched off",
+    remedy="Set pcmk_delay_base for one node",
+    source=MANUAL,
+)
 
 
 def _check_watchdog_quorum(setup: Setup) -> Iterator[Finding]:
@@ -187,6 +240,20 @@ def _check_start_before_fencing(setup: Setup) -> Iterator[Finding]:
             )
 
 
+_UNSAFE_FENCING: PacemakerRule = Rule(
+    "unsafe-fencing",
+    "high",
+    "data",
+    needs=["files"],
+    check=InCib([_check_watchdog_quorum, _check_startup_fencing, _check_failed_stop, _check_start_before_fencing]),
+    title="Resources can start before a node is fenced",
+    consequence="A resource runs on two nodes",
+    remedy="Remove that setting. A watchdog needs a third vote",
+    advises=[_FENCE_AT_START],
+    source=MANUAL,
+)
+
+
 def _check_quorum_policy(setup: Setup) -> Iterator[Finding]:
     has_majority = len(setup.members) > 2 or qdevice.has_device(setup.keys)
     if has_majority and read_properties(setup.cib).get("no-quorum-policy") == "ignore":
@@ -197,74 +264,25 @@ def _check_quorum_policy(setup: Setup) -> Iterator[Finding]:
         )
 
 
+_QUORUM_IGNORED: PacemakerRule = Rule(
+    "quorum-ignored",
+    "high",
+    "data",
+    needs=["files"],
+    check=InCib([_check_quorum_policy]),
+    title="The loss of quorum is ignored",
+    consequence="A node that is cut off goes on alone",
+    remedy=_STOP_WITHOUT_QUORUM.text,
+    advises=[_STOP_WITHOUT_QUORUM],
+    source=MANUAL,
+)
+
+
 RULES: Sequence[PacemakerRule] = (
-    Rule(
-        "fencing-off",
-        "medium",
-        "data",
-        needs=["files"],
-        check=InCib([_check_fencing_enabled]),
-        title="Fencing is switched off",
-        consequence="After a split or a hang, two nodes run the same resource and write to the same data",
-        remedy="Add a fence device for each node (pacemaker_fence_devices), test it, and switch fencing on "
-        "(remove pacemaker_without_fencing)",
-        source=MANUAL,
-    ),
-    Rule(
-        "node-without-fence-device",
-        "high",
-        "failover",
-        needs=[],
-        check=_Coverage([_check_fence_coverage]),
-        title="No device can fence a node",
-        consequence="If that node fails, nothing is taken over",
-        remedy="Add the node to pcmk_host_list or pcmk_host_map of a started device",
-        source=MANUAL,
-    ),
-    Rule(
-        "fence-wrong-plug",
-        "high",
-        "failover",
-        needs=["files"],
-        check=InCib([_check_plugs]),
-        title="A fence device switches the wrong node",
-        consequence="A healthy node is switched off, and the failed one runs on",
-        remedy="Correct plug, ip or pcmk_host_map, and fence each node once as a test",
-        source=MANUAL,
-    ),
-    Rule(
-        "fence-race",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=InCib([_check_fence_race]),
-        title="Two nodes fence each other at the same time",
-        consequence="After a split, both may be switched off",
-        remedy="Set pcmk_delay_base for one node",
-        source=MANUAL,
-    ),
-    Rule(
-        "unsafe-fencing",
-        "high",
-        "data",
-        needs=["files"],
-        check=InCib([_check_watchdog_quorum, _check_startup_fencing, _check_failed_stop, _check_start_before_fencing]),
-        title="Resources can start before a node is fenced",
-        consequence="A resource runs on two nodes",
-        remedy="Remove that setting. A watchdog needs a third vote",
-        advises=[_FENCE_AT_START],
-        source=MANUAL,
-    ),
-    Rule(
-        "quorum-ignored",
-        "high",
-        "data",
-        needs=["files"],
-        check=InCib([_check_quorum_policy]),
-        title="The loss of quorum is ignored",
-        consequence="A node that is cut off goes on alone",
-        remedy=_STOP_WITHOUT_QUORUM.text,
-        advises=[_STOP_WITHOUT_QUORUM],
-        source=MANUAL,
-    ),
+    _FENCING_OFF,
+    _NODE_WITHOUT_FENCE_DEVICE,
+    _FENCE_WRONG_PLUG,
+    _FENCE_RACE,
+    _UNSAFE_FENCING,
+    _QUORUM_IGNORED,
 )

@@ -26,6 +26,20 @@ def _check_health(facts: PacemakerFacts) -> Iterator[Finding]:
             )
 
 
+_HEALTH_CHECK_FAILS: PacemakerRule = Rule(
+    "health-check-fails",
+    "high",
+    "service",
+    needs=["runtime", "slow"],
+    check=_check_health,
+    title="A health check fails",
+    consequence="Clients are not served, or that node cannot take over",
+    remedy="Repair the service, or the check",
+    source=MANUAL,
+    is_transient=True,
+)
+
+
 def _check_routes(facts: PacemakerFacts) -> Iterator[Outcome]:
     for host, state in facts.runtimes.items():
         if not state["slow"]:
@@ -36,6 +50,20 @@ def _check_routes(facts: PacemakerFacts) -> Iterator[Outcome]:
                 yield NotChecked(f"whether the provider routes {name} here, because {report['text']}", host)
             else:
                 yield Finding(host, f"{name}: {report['text']}", subject=name, remedy=report["remedy"])
+
+
+_CLOUD_ADDRESS_NOT_ROUTED: PacemakerRule = Rule(
+    "cloud-address-not-routed",
+    "high",
+    "service",
+    needs=["runtime", "slow"],
+    check=_check_routes,
+    title="The provider may not route an address to its holder",
+    consequence="Clients arrive at another node",
+    remedy="Repair the command, or the access to the provider. The call is repeated",
+    source=MANUAL,
+    is_transient=True,
+)
 
 
 def _check_alerts(facts: PacemakerFacts) -> Iterator[Outcome]:
@@ -49,40 +77,21 @@ def _check_alerts(facts: PacemakerFacts) -> Iterator[Outcome]:
                 yield Finding(host, report["text"], subject=report["name"], remedy=report["remedy"])
 
 
+_NOTIFY_SCRIPT_FAILED: PacemakerRule = Rule(
+    "notify-script-failed",
+    "medium",
+    "upkeep",
+    needs=["runtime", "slow"],
+    check=_check_alerts,
+    title="The script of an alert has failed",
+    consequence="A failover is not reported",
+    remedy="Repair the script",
+    source=MANUAL,
+)
+
+
 RULES: Sequence[PacemakerRule] = (
-    Rule(
-        "notify-script-failed",
-        "medium",
-        "upkeep",
-        needs=["runtime", "slow"],
-        check=_check_alerts,
-        title="The script of an alert has failed",
-        consequence="A failover is not reported",
-        remedy="Repair the script",
-        source=MANUAL,
-    ),
-    Rule(
-        "health-check-fails",
-        "high",
-        "service",
-        needs=["runtime", "slow"],
-        check=_check_health,
-        title="A health check fails",
-        consequence="Clients are not served, or that node cannot take over",
-        remedy="Repair the service, or the check",
-        source=MANUAL,
-        is_transient=True,
-    ),
-    Rule(
-        "cloud-address-not-routed",
-        "high",
-        "service",
-        needs=["runtime", "slow"],
-        check=_check_routes,
-        title="The provider may not route an address to its holder",
-        consequence="Clients arrive at another node",
-        remedy="Repair the command, or the access to the provider. The call is repeated",
-        source=MANUAL,
-        is_transient=True,
-    ),
+    _NOTIFY_SCRIPT_FAILED,
+    _HEALTH_CHECK_FAILS,
+    _CLOUD_ADDRESS_NOT_ROUTED,
 )

@@ -46,12 +46,40 @@ def _find_differences(state: State) -> Iterator[Finding]:
             yield Finding("", f"{thing} is active on this node, but Pacemaker {place}", subject=name, command=command)
 
 
+_RESOURCE_MISPLACED: PacemakerRule = Rule(
+    "resource-misplaced",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=OnEachNode("resources", _find_differences),
+    title="A node differs from what Pacemaker believes",
+    consequence="Clients are not served, or two nodes answer",
+    remedy="Let only Pacemaker start and stop it",
+    source=MANUAL,
+    is_transient=True,
+)
+
+
 def _find_leftover_addresses(state: State) -> Iterator[Finding]:
     advice = "Start Pacemaker here" if state["manual_stop"] else "Run steadfast.ha.pacemaker"
     for name, local in state["local"].items():
         if local["address"] and local["is_active"]:
             text = f"this node still has {local['address']} ({name}), so two nodes may answer"
             yield Finding("", text, subject=name, remedy=f"{advice}: the cluster then stops it on all nodes but one")
+
+
+_ADDRESS_LEFT_BEHIND: PacemakerRule = Rule(
+    "address-left-behind",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=OnEachNode("nodes", _find_leftover_addresses, is_for_stopped=True),
+    title="A node without Pacemaker still has a VIP",
+    consequence="Two nodes may answer",
+    remedy="Start Pacemaker there",
+    source=MANUAL,
+    is_transient=True,
+)
 
 
 def find_starts_beside_unit(name: str, local: LocalResource) -> Iterator[Finding]:
@@ -92,6 +120,19 @@ def _find_boot_starts(state: State) -> Iterator[Finding]:
         yield from find_starts_beside_unit(name, local)
 
 
+_SERVICE_STARTS_AT_BOOT: PacemakerRule = Rule(
+    "service-starts-at-boot",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("takeover", _find_boot_starts),
+    title="A resource also starts at boot",
+    consequence="After a reboot it runs on two nodes",
+    remedy="Disable the unit, or add noauto in /etc/fstab",
+    source=MANUAL,
+)
+
+
 def may_run_later(state: State, local: LocalResource) -> bool:
     """Return whether a resource may come to this node. The ban of a move may be gone on the day of the failover."""
     without_moves = state.copy()
@@ -122,6 +163,19 @@ def _find_obstacles(state: State) -> Iterator[Finding]:
             yield Finding("", f"this node cannot start {name}: {local['missing']}", subject=name, level=level)
 
 
+_RESOURCE_CANNOT_START: PacemakerRule = Rule(
+    "resource-cannot-start",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("takeover", _find_obstacles),
+    title="A node lacks what a resource needs",
+    consequence="The takeover fails on that node",
+    remedy="Install the unit or the agent there, or correct the interface",
+    source=MANUAL,
+)
+
+
 def _find_undeclared_state(state: State) -> Iterator[Finding]:
     for name, address in state["expectation"]["expected_resources"].items():
         resource = state["resources"].get(name)
@@ -134,6 +188,19 @@ def _find_undeclared_state(state: State) -> Iterator[Finding]:
         if not resource["active"] and resource["target_role"] == "Stopped" and name not in state["fencing"]["devices"]:
             remedy = f"{advise_start(state, name)}. Or declare 'target-role: Stopped' in its meta"
             yield Finding("", f"{name} serves no clients: an operator has stopped it", subject=name, remedy=remedy)
+
+
+_RESOURCE_NOT_AS_DECLARED: PacemakerRule = Rule(
+    "resource-not-as-declared",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=OnEachNode("resources", _find_undeclared_state, is_for_cluster=True),
+    title="A declared resource is missing, differs or is stopped",
+    consequence="Its clients are not served",
+    remedy="Run steadfast.ha.pacemaker",
+    source="the inventory",
+)
 
 
 def find_stranded(state: State) -> Iterator[Finding]:
@@ -177,6 +244,19 @@ def _check_takeover(facts: PacemakerFacts) -> Iterator[Outcome]:
     yield from _check_standbys(facts)
 
 
+_NO_TAKEOVER: PacemakerRule = Rule(
+    "no-takeover",
+    "high",
+    "failover",
+    needs=["runtime", "slow"],
+    check=_check_takeover,
+    title="No other node would take a resource over",
+    consequence="The service ends with its node",
+    remedy="See crm_mon -1 --include=bans,failcounts, and remove what keeps it off the others",
+    source="crm_simulate(8)",
+)
+
+
 def _check_standbys(facts: PacemakerFacts) -> Iterator[Finding]:
     """Pacemaker's simulation counts on nodes that lack a unit or an agent."""
     states = {get_own_name(state): state for state in facts.runtimes.values()}
@@ -212,6 +292,19 @@ def _check_files(facts: PacemakerFacts) -> Iterator[Outcome]:
                 yield Finding(host, text, subject=name)
 
 
+_AGENT_CANNOT_RUN: PacemakerRule = Rule(
+    "agent-cannot-run",
+    "high",
+    "failover",
+    needs=["runtime", "slow"],
+    check=_check_files,
+    title="A resource, a fence device or an alert lacks a file",
+    consequence="The takeover, the fencing or the alert fails on that node",
+    remedy="Copy the file there, or install the agent",
+    source=MANUAL,
+)
+
+
 def _check_fence_access(facts: PacemakerFacts) -> Iterator[Outcome]:
     """It is high if no other node can fence that peer either."""
     states = list_running_states(facts)
@@ -231,95 +324,26 @@ def _check_fence_access(facts: PacemakerFacts) -> Iterator[Outcome]:
                 yield Finding(host, text, subject=peer, critical_hosts=[hosts.get(peer.lower(), peer)])
 
 
+_FENCE_DEVICE_UNREACHABLE: PacemakerRule = Rule(
+    "fence-device-unreachable",
+    "high",
+    "failover",
+    needs=["runtime", "slow"],
+    check=_check_fence_access,
+    title="A node cannot reach the fence devices of a peer",
+    consequence="If that peer fails, nothing is taken over",
+    remedy="Check the network to that device, and that this node has its agent and the files that it needs",
+    source=MANUAL,
+)
+
+
 RULES: Sequence[PacemakerRule] = (
-    Rule(
-        "resource-misplaced",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=OnEachNode("resources", _find_differences),
-        title="A node differs from what Pacemaker believes",
-        consequence="Clients are not served, or two nodes answer",
-        remedy="Let only Pacemaker start and stop it",
-        source=MANUAL,
-        is_transient=True,
-    ),
-    Rule(
-        "address-left-behind",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=OnEachNode("nodes", _find_leftover_addresses, is_for_stopped=True),
-        title="A node without Pacemaker still has a VIP",
-        consequence="Two nodes may answer",
-        remedy="Start Pacemaker there",
-        source=MANUAL,
-        is_transient=True,
-    ),
-    Rule(
-        "resource-not-as-declared",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=OnEachNode("resources", _find_undeclared_state, is_for_cluster=True),
-        title="A declared resource is missing, differs or is stopped",
-        consequence="Its clients are not served",
-        remedy="Run steadfast.ha.pacemaker",
-        source="the inventory",
-    ),
-    Rule(
-        "service-starts-at-boot",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("takeover", _find_boot_starts),
-        title="A resource also starts at boot",
-        consequence="After a reboot it runs on two nodes",
-        remedy="Disable the unit, or add noauto in /etc/fstab",
-        source=MANUAL,
-    ),
-    Rule(
-        "resource-cannot-start",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("takeover", _find_obstacles),
-        title="A node lacks what a resource needs",
-        consequence="The takeover fails on that node",
-        remedy="Install the unit or the agent there, or correct the interface",
-        source=MANUAL,
-    ),
-    Rule(
-        "agent-cannot-run",
-        "high",
-        "failover",
-        needs=["runtime", "slow"],
-        check=_check_files,
-        title="A resource, a fence device or an alert lacks a file",
-        consequence="The takeover, the fencing or the alert fails on that node",
-        remedy="Copy the file there, or install the agent",
-        source=MANUAL,
-    ),
-    Rule(
-        "fence-device-unreachable",
-        "high",
-        "failover",
-        needs=["runtime", "slow"],
-        check=_check_fence_access,
-        title="A node cannot reach the fence devices of a peer",
-        consequence="If that peer fails, nothing is taken over",
-        remedy="Check the network to that device, and that this node has its agent and the files that it needs",
-        source=MANUAL,
-    ),
-    Rule(
-        "no-takeover",
-        "high",
-        "failover",
-        needs=["runtime", "slow"],
-        check=_check_takeover,
-        title="No other node would take a resource over",
-        consequence="The service ends with its node",
-        remedy="See crm_mon -1 --include=bans,failcounts, and remove what keeps it off the others",
-        source="crm_simulate(8)",
-    ),
+    _RESOURCE_MISPLACED,
+    _ADDRESS_LEFT_BEHIND,
+    _RESOURCE_NOT_AS_DECLARED,
+    _SERVICE_STARTS_AT_BOOT,
+    _RESOURCE_CANNOT_START,
+    _AGENT_CANNOT_RUN,
+    _FENCE_DEVICE_UNREACHABLE,
+    _NO_TAKEOVER,
 )

@@ -47,6 +47,20 @@ def _check_quorum(facts: PacemakerFacts) -> Iterator[Finding]:
         yield replace(finding, stake="failover" if is_served else None)
 
 
+_NO_QUORUM: PacemakerRule = Rule(
+    "no-quorum",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_quorum,
+    title="A node has no quorum",
+    consequence="It runs no resources, and takes none over",
+    remedy="Start the other nodes, or repair the network between them",
+    source="votequorum(5)",
+    is_transient=True,
+)
+
+
 def _find_missing_nodes(state: State) -> Iterator[Finding]:
     for name in list_expected_nodes(state):
         node = state["nodes"].get(name)
@@ -64,11 +78,39 @@ def _find_missing_nodes(state: State) -> Iterator[Finding]:
         yield Finding("", f"node {name} is {condition}", subject=name, critical_hosts=())
 
 
+_NODE_OFFLINE: PacemakerRule = Rule(
+    "node-offline",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("nodes", _find_missing_nodes, is_for_cluster=True),
+    title="A node is not online",
+    consequence="It cannot take over",
+    remedy="Start it. If it is down on purpose, name it in pacemaker_absent_members",
+    source=MANUAL,
+    is_transient=True,
+)
+
+
 def _find_unclean_absent_nodes(state: State) -> Iterator[Finding]:
     expected = list_expected_nodes(state)
     for name, node in state["nodes"].items():
         if node["unclean"] and name not in expected:
             yield Finding("", f"{name} may still run resources", subject=name, remedy=advise_confirm(name))
+
+
+_ABSENT_NODE_NOT_FENCED: PacemakerRule = Rule(
+    "absent-node-not-fenced",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("fencing", _find_unclean_absent_nodes, is_for_cluster=True),
+    title="An absent node was lost, and not fenced",
+    consequence="The cluster waits, and takes nothing over from it",
+    remedy="Switch it off, and confirm that with stonith_admin --confirm",
+    source="stonith_admin(8)",
+    is_transient=True,
+)
 
 
 def _find_missing_daemons(state: State) -> Iterator[Finding]:
@@ -77,6 +119,20 @@ def _find_missing_daemons(state: State) -> Iterator[Finding]:
     command = f"systemctl kill --kill-who=main --signal=KILL {state['layout']['services']['pacemaker']}"
     for name in state["missing_daemons"]:
         yield Finding("", f"{name} does not run, and pacemakerd will not restart it", subject=name, command=command)
+
+
+_DAEMON_MISSING: PacemakerRule = Rule(
+    "daemon-missing",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("nodes", _find_missing_daemons),
+    title="A daemon of Pacemaker does not run",
+    consequence="The node looks healthy, and hangs at its next stop",
+    remedy="Restart pacemakerd alone",
+    source="pacemakerd(8)",
+    is_transient=True,
+)
 
 
 def _describe_links(state: State, *, to_online: bool) -> Iterator[Finding]:
@@ -103,9 +159,37 @@ def _find_broken_links(state: State) -> Iterator[Finding]:
     return _describe_links(state, to_online=True)
 
 
+_LINK_DOWN: PacemakerRule = Rule(
+    "link-down",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("corosync", _find_broken_links),
+    title="A link of corosync is down",
+    consequence="The loss of the other link splits the cluster",
+    remedy="Check the cable, the address and the firewall of that link",
+    source="corosync-cfgtool(8)",
+    is_transient=True,
+)
+
+
 def find_unreachable_nodes(state: State) -> Iterator[Finding]:
     """Yield the links to the nodes that are missing. They are the cause."""
     return _describe_links(state, to_online=False)
+
+
+_NODE_UNREACHABLE: PacemakerRule = Rule(
+    "node-unreachable",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("nodes", find_unreachable_nodes),
+    title="corosync does not reach a node",
+    consequence="That node cannot join",
+    remedy="Check corosync there, then the network and the firewall",
+    source="corosync-cfgtool(8)",
+    is_transient=True,
+)
 
 
 def _find_unloaded_settings(state: State) -> Iterator[Finding]:
@@ -121,6 +205,19 @@ def _find_unloaded_settings(state: State) -> Iterator[Finding]:
         for key, difference in compare_keys(corosync["loaded"], file["keys"], file["secret_keys"]).items():
             text = f"corosync has not loaded corosync.conf: {difference}"
             yield Finding("", text, path, key, level=level, critical_hosts=())
+
+
+_CONFIG_NOT_LOADED: PacemakerRule = Rule(
+    "config-not-loaded",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("corosync", _find_unloaded_settings),
+    title="corosync runs with other settings than its file has",
+    consequence="The next start brings settings that were never tested",
+    remedy="Make the file equal on all nodes, and run corosync-cfgtool -R",
+    source="Trento 53D035",
+)
 
 
 def _list_voting_ids(state: State) -> set[int]:
@@ -161,6 +258,20 @@ def _find_silent_device(state: State) -> Iterator[Finding]:
     )
 
 
+_QUORUM_DEVICE_UNUSABLE: PacemakerRule = Rule(
+    "quorum-device-unusable",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("device", _find_silent_device),
+    title="The quorum device is not connected",
+    consequence="Its vote is missing when a node fails",
+    remedy="Check corosync-qnetd there, and the firewall",
+    source="corosync-qdevice(8)",
+    is_transient=True,
+)
+
+
 def _check_votes(facts: PacemakerFacts) -> Iterator[Finding]:
     states = [state for state in list_running_states(facts).values() if state["corosync"]["expected_votes"]]
     if not states:
@@ -191,11 +302,39 @@ def _check_votes(facts: PacemakerFacts) -> Iterator[Finding]:
     yield name_hosts(facts, finding)
 
 
+_TOO_MANY_VOTES_EXPECTED: PacemakerRule = Rule(
+    "too-many-votes-expected",
+    "high",
+    "failover",
+    needs=["files", "runtime"],
+    check=_check_votes,
+    title="corosync expects votes of nodes that are not there",
+    consequence="The quorum is lost earlier than the number of nodes suggests",
+    remedy="Start the missing nodes, or remove them and expected_votes from corosync.conf",
+    source="votequorum(5)",
+    is_transient=True,
+)
+
+
 def _check_coordinators(facts: PacemakerFacts) -> Iterator[Finding]:
     states = {host: state for host, state in facts.runtimes.items() if state["running"]}
     values = [Value(member=host, value=state["dc"], location="") for host, state in states.items()]
     if len({entry["value"] for entry in values}) > 1:
         yield Finding("", "the nodes are not one cluster: they follow different coordinators (DC)", values=values)
+
+
+_CLUSTER_SPLIT: PacemakerRule = Rule(
+    "cluster-split",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_coordinators,
+    title="The nodes are not one cluster",
+    consequence="Each part decides alone, or waits",
+    remedy="Repair the network between them, and compare their corosync.conf and key",
+    source=MANUAL,
+    is_transient=True,
+)
 
 
 def _check_pcsd(facts: PacemakerFacts) -> Iterator[Finding]:
@@ -204,138 +343,32 @@ def _check_pcsd(facts: PacemakerFacts) -> Iterator[Finding]:
             yield Finding(host, manual_stop, is_intended=True)
 
 
+_PCSD_STOPPED: PacemakerRule = Rule(
+    "pcsd-stopped",
+    "medium",
+    "upkeep",
+    needs=["runtime"],
+    check=_check_pcsd,
+    title="An operator has stopped pcsd",
+    consequence="pcs cannot manage that node from another one",
+    remedy="A run leaves it alone",
+    source="pcsd(8)",
+)
+
+
 QUORUM_CHECK = OnEachNode("nodes", _find_missing_quorum)
 
 
 RULES: Sequence[PacemakerRule] = (
-    Rule(
-        "no-quorum",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_quorum,
-        title="A node has no quorum",
-        consequence="It runs no resources, and takes none over",
-        remedy="Start the other nodes, or repair the network between them",
-        source="votequorum(5)",
-        is_transient=True,
-    ),
-    Rule(
-        "cluster-split",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_coordinators,
-        title="The nodes are not one cluster",
-        consequence="Each part decides alone, or waits",
-        remedy="Repair the network between them, and compare their corosync.conf and key",
-        source=MANUAL,
-        is_transient=True,
-    ),
-    Rule(
-        "node-offline",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("nodes", _find_missing_nodes, is_for_cluster=True),
-        title="A node is not online",
-        consequence="It cannot take over",
-        remedy="Start it. If it is down on purpose, name it in pacemaker_absent_members",
-        source=MANUAL,
-        is_transient=True,
-    ),
-    Rule(
-        "node-unreachable",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("nodes", find_unreachable_nodes),
-        title="corosync does not reach a node",
-        consequence="That node cannot join",
-        remedy="Check corosync there, then the network and the firewall",
-        source="corosync-cfgtool(8)",
-        is_transient=True,
-    ),
-    Rule(
-        "absent-node-not-fenced",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("fencing", _find_unclean_absent_nodes, is_for_cluster=True),
-        title="An absent node was lost, and not fenced",
-        consequence="The cluster waits, and takes nothing over from it",
-        remedy="Switch it off, and confirm that with stonith_admin --confirm",
-        source="stonith_admin(8)",
-        is_transient=True,
-    ),
-    Rule(
-        "daemon-missing",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("nodes", _find_missing_daemons),
-        title="A daemon of Pacemaker does not run",
-        consequence="The node looks healthy, and hangs at its next stop",
-        remedy="Restart pacemakerd alone",
-        source="pacemakerd(8)",
-        is_transient=True,
-    ),
-    Rule(
-        "too-many-votes-expected",
-        "high",
-        "failover",
-        needs=["files", "runtime"],
-        check=_check_votes,
-        title="corosync expects votes of nodes that are not there",
-        consequence="The quorum is lost earlier than the number of nodes suggests",
-        remedy="Start the missing nodes, or remove them and expected_votes from corosync.conf",
-        source="votequorum(5)",
-        is_transient=True,
-    ),
-    Rule(
-        "link-down",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("corosync", _find_broken_links),
-        title="A link of corosync is down",
-        consequence="The loss of the other link splits the cluster",
-        remedy="Check the cable, the address and the firewall of that link",
-        source="corosync-cfgtool(8)",
-        is_transient=True,
-    ),
-    Rule(
-        "config-not-loaded",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("corosync", _find_unloaded_settings),
-        title="corosync runs with other settings than its file has",
-        consequence="The next start brings settings that were never tested",
-        remedy="Make the file equal on all nodes, and run corosync-cfgtool -R",
-        source="Trento 53D035",
-    ),
-    Rule(
-        "quorum-device-unusable",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("device", _find_silent_device),
-        title="The quorum device is not connected",
-        consequence="Its vote is missing when a node fails",
-        remedy="Check corosync-qnetd there, and the firewall",
-        source="corosync-qdevice(8)",
-        is_transient=True,
-    ),
-    Rule(
-        "pcsd-stopped",
-        "medium",
-        "upkeep",
-        needs=["runtime"],
-        check=_check_pcsd,
-        title="An operator has stopped pcsd",
-        consequence="pcs cannot manage that node from another one",
-        remedy="A run leaves it alone",
-        source="pcsd(8)",
-    ),
+    _NO_QUORUM,
+    _CLUSTER_SPLIT,
+    _NODE_OFFLINE,
+    _NODE_UNREACHABLE,
+    _ABSENT_NODE_NOT_FENCED,
+    _DAEMON_MISSING,
+    _TOO_MANY_VOTES_EXPECTED,
+    _LINK_DOWN,
+    _CONFIG_NOT_LOADED,
+    _QUORUM_DEVICE_UNUSABLE,
+    _PCSD_STOPPED,
 )

@@ -24,6 +24,19 @@ def _find_missing_sbd(state: State) -> Iterator[Finding]:
         yield Finding("", "sbd runs, but will not start with corosync the next time", remedy="systemctl enable sbd")
 
 
+_SBD_NOT_RUNNING: PacemakerRule = Rule(
+    "sbd-not-running",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("fencing", _find_missing_sbd),
+    title="A node does not run sbd",
+    consequence="It counts as fenced while it runs on",
+    remedy="Run the role with pacemaker_sbd_enabled. Or enable sbd, and restart corosync on that node",
+    source="sbd(8)",
+)
+
+
 def _find_lost_disks(state: State) -> Iterator[Finding]:
     sbd = state["sbd"]
     for path in sbd["lost_disks"]:
@@ -36,27 +49,20 @@ def _find_lost_disks(state: State) -> Iterator[Finding]:
         )
 
 
+_SBD_DISK_LOST: PacemakerRule = Rule(
+    "sbd-disk-lost",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("fencing", _find_lost_disks),
+    title="A disk of SBD is gone, stalls, or has lost its header",
+    consequence="Without most of its disks, a node fences no other one, and may be reset when Pacemaker stops",
+    remedy="Bring the disk back, and do not stop Pacemaker until then",
+    source="sbd(8)",
+)
+
+
 RULES: Sequence[PacemakerRule] = (
-    Rule(
-        "sbd-not-running",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("fencing", _find_missing_sbd),
-        title="A node does not run sbd",
-        consequence="It counts as fenced while it runs on",
-        remedy="Run the role with pacemaker_sbd_enabled. Or enable sbd, and restart corosync on that node",
-        source="sbd(8)",
-    ),
-    Rule(
-        "sbd-disk-lost",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("fencing", _find_lost_disks),
-        title="A disk of SBD is gone, stalls, or has lost its header",
-        consequence="Without most of its disks, a node fences no other one, and may be reset when Pacemaker stops",
-        remedy="Bring the disk back, and do not stop Pacemaker until then",
-        source="sbd(8)",
-    ),
+    _SBD_NOT_RUNNING,
+    _SBD_DISK_LOST,
 )

@@ -40,6 +40,20 @@ def _find_broken_resources(state: State) -> Iterator[Finding]:
             yield Finding("", f"resource {name} {condition}", subject=name, stake=None if has_clients else "failover")
 
 
+_RESOURCE_UNHEALTHY: PacemakerRule = Rule(
+    "resource-unhealthy",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=OnEachNode("resources", _find_broken_resources, is_for_cluster=True),
+    title="A resource does not run as Pacemaker wants",
+    consequence="Clients are not served, or two nodes answer",
+    remedy="Repair the cause, and run crm_resource --cleanup",
+    source=MANUAL,
+    is_transient=True,
+)
+
+
 def _explain_stopped_resource(status: Status, *names: str) -> str:
     """Return the probable reason why a resource runs nowhere, as the end of a message; '' if it is unknown."""
     if not list_available_nodes(status):
@@ -78,6 +92,20 @@ def _find_broken_clones(status: Status) -> Iterator[Finding]:
             yield Finding("", f"clone {name} has no promoted instance", subject=name, stake="service")
 
 
+_CLONE_INCOMPLETE: PacemakerRule = Rule(
+    "clone-incomplete",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("resources", _find_broken_clones, is_for_cluster=True),
+    title="A clone lacks an instance, or a promoted one",
+    consequence="What depends on it cannot run there",
+    remedy="Repair the cause, and run crm_resource --cleanup",
+    source=MANUAL,
+    is_transient=True,
+)
+
+
 def format_reason(failure: Failure) -> str:
     """Return what the agent has said, as the end of a sentence."""
     return f" ({failure['reason']})" if failure["reason"] else ""
@@ -93,9 +121,35 @@ def _find_failed_actions(state: State) -> Iterator[Finding]:
         )
 
 
+_FAILED_ACTION: PacemakerRule = Rule(
+    "failed-action",
+    "medium",
+    "upkeep",
+    needs=["runtime"],
+    check=OnEachNode("failures", _find_failed_actions, is_for_cluster=True),
+    title="An action has failed, and was not cleaned up",
+    consequence="The cause may come back",
+    remedy="When it is repaired, run steadfast.ha.pacemaker_cleanup",
+    source=MANUAL,
+)
+
+
 def _check_fail_counts(facts: PacemakerFacts) -> Iterator[Finding]:
     for state in list_running_states(facts).values():
         yield from find_fail_counts(state)
+
+
+_FAIL_COUNTS: PacemakerRule = Rule(
+    "fail-counts",
+    "medium",
+    "failover",
+    needs=["runtime"],
+    check=_check_fail_counts,
+    title="Old failures still count",
+    consequence="At migration-threshold, the resource may not run on that node",
+    remedy="Run crm_resource --cleanup, and set failure-timeout",
+    source=MANUAL,
+)
 
 
 def find_fail_counts(state: State) -> Iterator[Finding]:
@@ -110,6 +164,19 @@ def find_fail_counts(state: State) -> Iterator[Finding]:
 def _find_disabled_fencing(state: State) -> Iterator[Finding]:
     if state["expectation"]["wants_fencing"] and not state["fencing"]["enabled"]:
         yield Finding("", "fencing is switched off (stonith-enabled or fencing-enabled): a failed node is not fenced")
+
+
+_FENCING_NOT_AS_DECLARED: PacemakerRule = Rule(
+    "fencing-not-as-declared",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("fencing", _find_disabled_fencing, is_for_cluster=True),
+    title="Fencing is off, although the variables have it on",
+    consequence="After a split or a hang, two nodes run the same resource",
+    remedy="Run steadfast.ha.pacemaker, which switches it on again",
+    source=MANUAL,
+)
 
 
 def describe_unfenced_node(name: str) -> Finding:
@@ -144,6 +211,20 @@ def _find_stopped_devices(state: State) -> Iterator[Finding]:
             yield Finding("", f"fence device {name} runs nowhere", subject=name)
 
 
+_FENCE_DEVICE_DOWN: PacemakerRule = Rule(
+    "fence-device-down",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("fencing", _find_stopped_devices, is_for_cluster=True),
+    title="A fence device is stopped or has failed",
+    consequence="The fencing may fail, and then nothing is taken over",
+    remedy="Repair its address or login, enable it, and run crm_resource --cleanup",
+    source=MANUAL,
+    is_transient=True,
+)
+
+
 def _find_maintenance(state: State) -> Iterator[Finding]:
     """Yield what is set aside. Verify passes if the inventory declares that, or if it is a node without resources."""
     if state["maintenance_mode"]:
@@ -174,10 +255,36 @@ def _find_maintenance(state: State) -> Iterator[Finding]:
             yield Finding("", text, subject=name, is_intended=True, critical_hosts=resource["nodes"], level=level)
 
 
+_MAINTENANCE_LEFT_ON: PacemakerRule = Rule(
+    "maintenance-left-on",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("maintenance", _find_maintenance, is_for_cluster=True),
+    title="Maintenance or unmanaged is left on",
+    consequence="Resources are not restarted, or cannot move there",
+    remedy="End it when the work is done",
+    source=MANUAL,
+)
+
+
 def _find_stop_of_all(state: State) -> Iterator[Finding]:
     if state["cib"]["stops_all"]:
         command = "crm_attribute --type crm_config --name stop-all-resources --delete"
         yield Finding("", "stop-all-resources is on, so nothing runs", command=command)
+
+
+_ALL_RESOURCES_STOPPED: PacemakerRule = Rule(
+    "all-resources-stopped",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=OnEachNode("resources", _find_stop_of_all, is_for_cluster=True),
+    title="The cluster is told to run nothing",
+    consequence="Clients are not served",
+    remedy="Remove that property",
+    source=MANUAL,
+)
 
 
 def _find_missing_probes(state: State) -> Iterator[Finding]:
@@ -186,11 +293,37 @@ def _find_missing_probes(state: State) -> Iterator[Finding]:
         yield Finding("", "enable-startup-probes is off, so a resource may start twice", command=command)
 
 
+_STARTUP_PROBES_OFF: PacemakerRule = Rule(
+    "startup-probes-off",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("probes", _find_missing_probes, is_for_cluster=True),
+    title="Pacemaker does not look for running resources",
+    consequence="After a restart, a resource may start a second time",
+    remedy="Remove that property",
+    source=MANUAL,
+)
+
+
 def _find_stopped_resources(state: State) -> Iterator[Finding]:
     for name, resource in state["resources"].items():
         if resource["target_role"] == "Stopped" and not resource["active"] and name not in state["fencing"]["devices"]:
             text = f"{name} is stopped (target-role), and serves no clients"
             yield Finding("", text, subject=name, is_intended=True, remedy=advise_start(state, name))
+
+
+_RESOURCE_STOPPED: PacemakerRule = Rule(
+    "resource-stopped",
+    "medium",
+    "service",
+    needs=["runtime"],
+    check=OnEachNode("resources", _find_stopped_resources, is_for_cluster=True),
+    title="An operator has stopped a resource",
+    consequence="It serves no clients",
+    remedy="To start it, run crm_resource --resource NAME --meta --delete-parameter target-role",
+    source=MANUAL,
+)
 
 
 def advise_start(state: State, name: str) -> str:
@@ -218,10 +351,37 @@ def _check_tickets(facts: PacemakerFacts) -> Iterator[Finding]:
             )
 
 
+_TICKET_MISSING: PacemakerRule = Rule(
+    "ticket-missing",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_tickets,
+    title="A resource waits for its ticket",
+    consequence="This site serves no clients with it",
+    remedy="Grant it by booth. Without booth, first make sure that no other site has it. If this is the "
+    "passive site, write ticket-missing into its ha_accept",
+    source=MANUAL,
+)
+
+
 def _find_paused_monitors(state: State) -> Iterator[Finding]:
     for name in state["cib"]["paused_monitors"]:
         text = f"a monitor of {name} is disabled, so a failure may go unnoticed"
         yield Finding("", text, subject=name, is_intended=True)
+
+
+_MONITOR_PAUSED: PacemakerRule = Rule(
+    "monitor-paused",
+    "medium",
+    "failover",
+    needs=["runtime"],
+    check=OnEachNode("resources", _find_paused_monitors, is_for_cluster=True),
+    title="An operator has disabled a monitor",
+    consequence="A failure may go unnoticed",
+    remedy="Enable it when the work is done",
+    source=MANUAL,
+)
 
 
 def find_moves(state: State) -> Iterator[Finding]:
@@ -236,152 +396,31 @@ def _check_moves(facts: PacemakerFacts) -> Iterator[Finding]:
         yield from find_moves(state)
 
 
+_MOVE_LEFT_OVER: PacemakerRule = Rule(
+    "move-left-over",
+    "medium",
+    "failover",
+    needs=["runtime"],
+    check=_check_moves,
+    title="A move has left a constraint",
+    consequence="The resource may not start on the surviving node, or moves back at once",
+    remedy="Run crm_resource --clear --resource NAME",
+    source="github.com/ClusterLabs/pcs/issues/697",
+)
+
+
 RULES: Sequence[PacemakerRule] = (
-    Rule(
-        "resource-unhealthy",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=OnEachNode("resources", _find_broken_resources, is_for_cluster=True),
-        title="A resource does not run as Pacemaker wants",
-        consequence="Clients are not served, or two nodes answer",
-        remedy="Repair the cause, and run crm_resource --cleanup",
-        source=MANUAL,
-        is_transient=True,
-    ),
-    Rule(
-        "clone-incomplete",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("resources", _find_broken_clones, is_for_cluster=True),
-        title="A clone lacks an instance, or a promoted one",
-        consequence="What depends on it cannot run there",
-        remedy="Repair the cause, and run crm_resource --cleanup",
-        source=MANUAL,
-        is_transient=True,
-    ),
-    Rule(
-        "all-resources-stopped",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=OnEachNode("resources", _find_stop_of_all, is_for_cluster=True),
-        title="The cluster is told to run nothing",
-        consequence="Clients are not served",
-        remedy="Remove that property",
-        source=MANUAL,
-    ),
-    Rule(
-        "fencing-not-as-declared",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("fencing", _find_disabled_fencing, is_for_cluster=True),
-        title="Fencing is off, although the variables have it on",
-        consequence="After a split or a hang, two nodes run the same resource",
-        remedy="Run steadfast.ha.pacemaker, which switches it on again",
-        source=MANUAL,
-    ),
-    Rule(
-        "fence-device-down",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("fencing", _find_stopped_devices, is_for_cluster=True),
-        title="A fence device is stopped or has failed",
-        consequence="The fencing may fail, and then nothing is taken over",
-        remedy="Repair its address or login, enable it, and run crm_resource --cleanup",
-        source=MANUAL,
-        is_transient=True,
-    ),
-    Rule(
-        "maintenance-left-on",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("maintenance", _find_maintenance, is_for_cluster=True),
-        title="Maintenance or unmanaged is left on",
-        consequence="Resources are not restarted, or cannot move there",
-        remedy="End it when the work is done",
-        source=MANUAL,
-    ),
-    Rule(
-        "startup-probes-off",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("probes", _find_missing_probes, is_for_cluster=True),
-        title="Pacemaker does not look for running resources",
-        consequence="After a restart, a resource may start a second time",
-        remedy="Remove that property",
-        source=MANUAL,
-    ),
-    Rule(
-        "failed-action",
-        "medium",
-        "upkeep",
-        needs=["runtime"],
-        check=OnEachNode("failures", _find_failed_actions, is_for_cluster=True),
-        title="An action has failed, and was not cleaned up",
-        consequence="The cause may come back",
-        remedy="When it is repaired, run steadfast.ha.pacemaker_cleanup",
-        source=MANUAL,
-    ),
-    Rule(
-        "fail-counts",
-        "medium",
-        "failover",
-        needs=["runtime"],
-        check=_check_fail_counts,
-        title="Old failures still count",
-        consequence="At migration-threshold, the resource may not run on that node",
-        remedy="Run crm_resource --cleanup, and set failure-timeout",
-        source=MANUAL,
-    ),
-    Rule(
-        "move-left-over",
-        "medium",
-        "failover",
-        needs=["runtime"],
-        check=_check_moves,
-        title="A move has left a constraint",
-        consequence="The resource may not start on the surviving node, or moves back at once",
-        remedy="Run crm_resource --clear --resource NAME",
-        source="github.com/ClusterLabs/pcs/issues/697",
-    ),
-    Rule(
-        "resource-stopped",
-        "medium",
-        "service",
-        needs=["runtime"],
-        check=OnEachNode("resources", _find_stopped_resources, is_for_cluster=True),
-        title="An operator has stopped a resource",
-        consequence="It serves no clients",
-        remedy="To start it, run crm_resource --resource NAME --meta --delete-parameter target-role",
-        source=MANUAL,
-    ),
-    Rule(
-        "ticket-missing",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_tickets,
-        title="A resource waits for its ticket",
-        consequence="This site serves no clients with it",
-        remedy="Grant it by booth. Without booth, first make sure that no other site has it. If this is the "
-        "passive site, write ticket-missing into its ha_accept",
-        source=MANUAL,
-    ),
-    Rule(
-        "monitor-paused",
-        "medium",
-        "failover",
-        needs=["runtime"],
-        check=OnEachNode("resources", _find_paused_monitors, is_for_cluster=True),
-        title="An operator has disabled a monitor",
-        consequence="A failure may go unnoticed",
-        remedy="Enable it when the work is done",
-        source=MANUAL,
-    ),
+    _RESOURCE_UNHEALTHY,
+    _CLONE_INCOMPLETE,
+    _ALL_RESOURCES_STOPPED,
+    _FENCING_NOT_AS_DECLARED,
+    _FENCE_DEVICE_DOWN,
+    _MAINTENANCE_LEFT_ON,
+    _STARTUP_PROBES_OFF,
+    _FAILED_ACTION,
+    _FAIL_COUNTS,
+    _MOVE_LEFT_OVER,
+    _RESOURCE_STOPPED,
+    _TICKET_MISSING,
+    _MONITOR_PAUSED,
 )

@@ -32,16 +32,17 @@ def _check_resources(facts: PacemakerFacts) -> Iterator[Outcome]:
                 yield Finding("", f"{name} serves no clients: an operator has stopped it", subject=name, remedy=remedy)
 
 
-RULES: Sequence[PacemakerRule] = (
-    Rule(
-        "template-resource-missing",
-        "high",
-        "service",
-        needs=["runtime", "variables"],
-        check=_check_resources,
-        title="A resource of the CIB template is deleted or stopped",
-        consequence="Its clients are not served",
-        remedy="Run the role pacemaker. If the resource is no longer needed, take it out of the template first",
-        source="the template at the last run",
-    ),
+_TEMPLATE_RESOURCE_MISSING: PacemakerRule = Rule(
+    "template-resource-missing",
+    "high",
+    "service",
+    needs=["runtime", "variables"],
+    check=_check_resources,
+    title="A resource of the CIB template is deleted or stopped",
+    consequence="Its clients are not served",
+    remedy="Run the role pacemaker. If the resource is no longer needed, take it out of the template first",
+    source="the template at the last run",
 )
+
+
+RULES: Sequence[PacemakerRule] = (_TEMPLATE_RESOURCE_MISSING,)

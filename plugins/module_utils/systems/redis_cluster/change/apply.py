@@ -11,7 +11,7 @@ from dataclasses import replace
 from ....host.copies import copy_content
 from ....host.deletion import remove_file
 from ....host.files import write_atomically
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.process import Run
 from ..config.entries import MOVE_MARK
 from ..read.arguments import build_credentials
@@ -58,7 +58,7 @@ def apply_action(
 
 def find_former(run: Run, node: NodeConfig, port: int) -> FoundInstance | None:
     """Return the instance at a port, if it was set up without the role."""
-    return find_foreign(Node(run), node["layout"], [port], [node["server"]["user"]]).get(port)
+    return find_foreign(Inspector(run), node["layout"], [port], [node["server"]["user"]]).get(port)
 
 
 def export_snapshot(run: Run, node: NodeConfig, port: int) -> str:

@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from ....host.accounts import find_account, run_as
 from ....host.files import diff_entries, diff_texts, find_differing, read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.packages import read_versions
 from ....host.process import Run
 from ....pipeline.errors import ValidationError
@@ -196,7 +196,7 @@ def _validate_foreign(
 
 def _validate_instances(run: Run, config: NodeConfig, validation: Validation) -> None:
     ports = config["foreign_ports"]
-    foreign = find_foreign(Node(run), config["layout"], ports, [config["server"]["user"]]) if ports else {}
+    foreign = find_foreign(Inspector(run), config["layout"], ports, [config["server"]["user"]]) if ports else {}
     for instance in config["instances"]:
         if instance["port"] in foreign:
             result = _validate_foreign(run, config, instance, foreign)

@@ -18,7 +18,7 @@ COPY_SUFFIX = f".copy-{_DATE}"
 DISCARDED_DIR = "discarded"
 DISCARDED_FILES = f"*-{_DATE}-*.rdb"
 HANDOVER_PROGRAM = "handover.pyz"
-HANDOVER_MODULE = "systems.redis_cluster.change.handover.program"
+HANDOVER_MODULE = "systems.redis_cluster.programs.handover.program"
 #: In the directory of a master that the verb move has placed. Its watcher deletes it when it has become a replica.
 MOVE_MARK = "moved-here"
 DATA_DIR_ENTRIES = [*_PORTS, *(f"{port}.copy-*" for port in _PORTS), *ROLLBACK_DIRS, DISCARDED_DIR]

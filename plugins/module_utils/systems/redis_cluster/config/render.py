@@ -14,8 +14,9 @@ from ....host.systemd import add_revision
 from ....pipeline.render.program_files import describe_zipapp
 from ....pipeline.render.templates import NoValues, Render, Template
 from ....pipeline.types import Host
+from ..programs import guard
 from ..types import InstanceConfig, NodeConfig, Params, Server, State, Values
-from . import guard, memory
+from . import memory
 from .desired import BUS_OFFSET
 from .entries import CONFIG_DIR_ENTRIES, DATA_DIR_ENTRIES, HANDOVER_MODULE, HANDOVER_PROGRAM
 from .params import get_client_port

@@ -13,8 +13,8 @@ from ..config.desired import Instance
 from ..config.replies import NodeLine, parse_fields, parse_nodes
 from ..config.slots import ALL_SLOTS, compute_slot
 from ..rules.model import View
+from .keys import call_all, connect, read_libraries
 from .resp import Client, CommandError, Credentials, Unreachable
-from .transfer import call_all, connect, read_libraries
 
 MAX_PARALLEL_READS = 16
 FEW_KEYS = 2000

@@ -18,7 +18,7 @@ from typing import Optional
 from ....host import systemd
 from ....host.accounts import ROOT, Account, acting_as, find_unit_account
 from ....host.files import read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.peers import is_unit_process
 from ....host.process import Run
 from ....host.process_table import Process, describe_stopped_unit
@@ -183,7 +183,7 @@ class FoundInstance(LocalInstance):
         return list(dict.fromkeys([*logins, ("default", "")]))
 
 
-def list_instances(node: Node) -> list[FoundInstance]:
+def list_instances(node: Inspector) -> list[FoundInstance]:
     """Return the members that run, and stopped ones that have a unit and have been in a cluster.
 
     Those of different accounts may have the same port.
@@ -215,7 +215,7 @@ def list_instances(node: Node) -> list[FoundInstance]:
 
 
 def find_foreign(
-    node: Node, layout: Layout, ports: Sequence[int], named_users: Collection[str]
+    node: Inspector, layout: Layout, ports: Sequence[int], named_users: Collection[str]
 ) -> dict[int, FoundInstance]:
     """Return the members that the role did not make. It does not search if each of ``ports`` has a unit of the role."""
     of_role = [
@@ -226,7 +226,7 @@ def find_foreign(
     return {port: by_port[port] for port in sorted(by_port) if by_port[port].is_foreign and port not in of_role}
 
 
-def _select_instances(node: Node, named_users: Collection[str]) -> list[FoundInstance]:
+def _select_instances(node: Inspector, named_users: Collection[str]) -> list[FoundInstance]:
     """Leave out what another user has started beside the cluster. In doubt, the operator has to name the account."""
     instances = list_instances(node)
     trusted = [instance for instance in instances if instance.is_proven or instance.account.name in named_users]
@@ -292,7 +292,7 @@ def _get_port(config: Config) -> int:
     return next((int(port) for port in ports if port.isdecimal() and int(port)), 0)
 
 
-def _inspect_process(node: Node, process: Process, command: Sequence[str]) -> Optional[FoundInstance]:
+def _inspect_process(node: Inspector, process: Process, command: Sequence[str]) -> Optional[FoundInstance]:
     """Return the member, or None for a server that is not in cluster mode. ``command`` is that of its unit."""
     sockets = [entry for entry in node.listeners if process.pid in entry["pids"] and entry["protocol"] == "tcp"]
     ports = {entry["port"] for entry in sockets}

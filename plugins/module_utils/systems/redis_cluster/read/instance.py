@@ -15,9 +15,8 @@ from ....catalogue.facts import Part
 from ....catalogue.finding import Finding
 from ....host import systemd
 from ....host.accounts import acting_as
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.start_programs import read_start_programs
-from ..config import guard
 from ..config.directives import NO_FAILOVER
 from ..config.entries import HANDOVER_PROGRAM, MOVE_MARK
 from ..config.facts import Gossip, KnownMember, Place
@@ -26,6 +25,7 @@ from ..config.hosts import describe_stopped_by_hand
 from ..config.parser import parse_config
 from ..config.replies import NodeLine, parse_fields, parse_nodes
 from ..config.slots import format_ranges
+from ..programs import guard
 from ..types import InstanceState
 from .local import LocalInstance, read_unless_link
 from .resp import Client, CommandError, Credentials, Unreachable
@@ -83,7 +83,12 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
 
 
 def read_instance(
-    node: Node, local: LocalInstance, parts: Collection[Part], *, write_test: bool = False, keeps_gossip: bool = False
+    node: Inspector,
+    local: LocalInstance,
+    parts: Collection[Part],
+    *,
+    write_test: bool = False,
+    keeps_gossip: bool = False,
 ) -> InstanceState:
     """Return the state of an instance. ``keeps_gossip``: with all that it knows of the other members."""
     saved = local.read_nodes()
@@ -124,7 +129,7 @@ def read_instance(
     return state
 
 
-def _check_watcher(node: Node, local: LocalInstance, state: InstanceState) -> None:
+def _check_watcher(node: Inspector, local: LocalInstance, state: InstanceState) -> None:
     """Add a finding if the instance was started with a watcher, and that does not run."""
     if "-watch@" not in local.started.unit_text:
         return
@@ -140,7 +145,7 @@ def _check_watcher(node: Node, local: LocalInstance, state: InstanceState) -> No
         state["findings"].append(finding.to_data())
 
 
-def _add_silence(node: Node, local: LocalInstance, state: InstanceState, reason: str, *, is_login: bool) -> None:
+def _add_silence(node: Inspector, local: LocalInstance, state: InstanceState, reason: str, *, is_login: bool) -> None:
     """Record that an instance is there, and cannot be asked. The files of a foreign one may not have its password."""
     state["stopped"] = False
     if not state["pid"]:

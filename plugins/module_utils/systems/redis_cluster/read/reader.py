@@ -20,7 +20,7 @@ from ....host.accounts import Account, acting_as
 from ....host.claims import check_plain_paths
 from ....host.exported_files import describe_undecoded
 from ....host.files import read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.process import HostError
 from ....host.process_table import describe_stopped_unit
 from ....parsing.text import has_undecoded
@@ -61,7 +61,7 @@ class Export(TypedDict):
     new_dir: str
 
 
-def find_states(node: Node) -> list[State]:
+def find_states(node: Inspector) -> list[State]:
     """Return a state for each instance that is in a cluster. Those of different accounts may have the same port."""
     states = []
     for instance in list_instances(node):
@@ -70,7 +70,7 @@ def find_states(node: Node) -> list[State]:
     return [state for state in states if state]
 
 
-def _read_member(node: Node, instance: FoundInstance) -> Optional[State]:
+def _read_member(node: Inspector, instance: FoundInstance) -> Optional[State]:
     for _user, password in instance.list_logins():
         node.hide(password)
     state = read_instance(node, instance, NODE_PARTS, keeps_gossip=True)
@@ -110,7 +110,7 @@ def read_open_nodes(pid: int, account: Account) -> Sequence[NodeLine]:
     return ()
 
 
-def read_export(node: Node, member: RedisMember) -> Export:
+def read_export(node: Inspector, member: RedisMember) -> Export:
     """Return the settings and the secrets of an instance. Raises HostError, OSError."""
     for instance in list_instances(node):
         if instance.running and instance.pid == member.pid:
@@ -118,7 +118,7 @@ def read_export(node: Node, member: RedisMember) -> Export:
     raise HostError(f"the instance at port {member.instance} does not run. Start it")
 
 
-def _read_export(node: Node, instance: FoundInstance) -> Export:
+def _read_export(node: Inspector, instance: FoundInstance) -> Export:
     if not instance.is_foreign:
         raise HostError("the role redis_cluster manages this instance already")
     check_plain_paths([instance.program])

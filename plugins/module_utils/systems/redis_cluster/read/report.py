@@ -15,10 +15,10 @@ from ..config.facts import ClusterReport, NodeReport
 from ..config.slots import SLOTS, compute_slot
 from ..rules import checks
 from ..rules.merge import build_topology
-from ..rules.model import Member, Topology, View
+from ..rules.model import Topology, TopologyMember, View
 from .discovery import read_views
+from .keys import connect
 from .resp import CommandError, Credentials, Unreachable
-from .transfer import connect
 
 TEST_KEY_SECONDS = 60
 
@@ -152,7 +152,7 @@ def _report_nodes(topology: Topology, views: Sequence[View]) -> dict[str, NodeRe
     return nodes
 
 
-def _report_member(topology: Topology, member: Member) -> NodeReport:
+def _report_member(topology: Topology, member: TopologyMember) -> NodeReport:
     info = member.view.info
     master = topology.members.get(member.master)
     host, _colon, port = member.address.rpartition(":")

@@ -15,7 +15,7 @@ from typing import Optional
 
 from ....catalogue.finding import Finding
 from ....host.files import read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.memory import read_memory_limit
 from ....host.mounts import is_in_memory
 from ..config.acl import parse_acl
@@ -81,7 +81,7 @@ def ask_settings(client: Client, local: LocalInstance, info: Mapping[str, str]) 
     return settings
 
 
-def add_files(node: Node, local: LocalInstance, state: InstanceState, running: Optional[RunningSettings]) -> None:
+def add_files(node: Inspector, local: LocalInstance, state: InstanceState, running: Optional[RunningSettings]) -> None:
     """Add the part files to the state of an instance, with its findings. Raises OSError."""
     config = local.config
     values = {**list_written(config), **running.values} if running else {}
@@ -216,7 +216,7 @@ def _judge_unsaved(
 
 
 def _judge_next_start(
-    node: Node, local: LocalInstance, state: InstanceState, running: Optional[RunningSettings]
+    node: Inspector, local: LocalInstance, state: InstanceState, running: Optional[RunningSettings]
 ) -> list[Finding]:
     """What the unit may repair before a start is added to what was not checked."""
     errors = list(running.bad_lines) if running else []

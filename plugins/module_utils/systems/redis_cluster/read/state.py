@@ -13,7 +13,7 @@ from ....catalogue.finding import Finding
 from ....catalogue.output import format_problem
 from ....host.accounts import find_account
 from ....host.files import read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.memory import read_memory_limit
 from ....host.packages import detect_os_family
 from ....host.peers import list_listening_uids
@@ -60,7 +60,7 @@ class InfoArguments(Connection, total=False):
     parts: list[Part]
 
 
-def read_state(node: Node, arguments: InfoArguments) -> State:
+def read_state(node: Inspector, arguments: InfoArguments) -> State:
     """Read the instances of this node and their cluster. Raises ValidationError, and PermissionError without root."""
     layout = select_keys(Layout, arguments)
     ports = arguments["ports"]

@@ -15,7 +15,7 @@ from ..config.desired import DesiredTopology, find_design_warnings
 from ..config.facts import Shard
 from ..config.placement import compute_fair_limit
 from ..config.slots import describe_slots, format_ranges
-from .model import Member, Topology, View
+from .model import Topology, TopologyMember, View
 
 REPLICAS_MISSING = "replicas-missing"
 RUN_SPREAD = "Run steadfast.ha.redis_cluster_spread"
@@ -66,7 +66,7 @@ def _find(rule: str, text: str, name: str = "", remedy: str = "") -> Finding:
     return Finding("", text, subject=name, rule=rule, remedy=remedy)
 
 
-def _judge_silent_master(topology: Topology, master: Member) -> Finding:
+def _judge_silent_master(topology: Topology, master: TopologyMember) -> Finding:
     """A master that does not answer is down, or only this host cannot reach it."""
     lines = [line for member in topology.list_running() for line in member.view.nodes if line.id == master.id]
     if lines and all(line.is_connected and not line.is_failing for line in lines):
@@ -100,7 +100,7 @@ def describe_clone(topology: Topology, copy: View) -> str:
     return f"{copy.name} has the same id as {original.name} ({original.id[:8]}): nodes.conf was copied"
 
 
-def judge_closed_bus(sources: Sequence[Member], target: Member) -> Finding:
+def judge_closed_bus(sources: Sequence[TopologyMember], target: TopologyMember) -> Finding:
     """Return the finding for a bus port that cannot be reached."""
     text = (
         f"{', '.join(source.name for source in sources)} cannot reach {target.name} on port {target.bus_port} of "
@@ -248,7 +248,7 @@ def _check_counts(desired: DesiredTopology, topology: Topology) -> Iterator[Find
 
 
 def _check_missing_replicas(
-    desired: DesiredTopology, topology: Topology, masters: Sequence[Member]
+    desired: DesiredTopology, topology: Topology, masters: Sequence[TopologyMember]
 ) -> Iterator[Finding]:
     """Yield a finding if more replicas are missing than instances are declared as down.
 

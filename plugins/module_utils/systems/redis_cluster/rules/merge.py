@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 
 from ..config.desired import BUS_OFFSET
 from ..config.replies import NodeLine
-from .model import Member, Topology, View
+from .model import Topology, TopologyMember, View
 
 
 def build_topology(views: Sequence[View]) -> Topology:
@@ -73,9 +73,9 @@ def _find_cluster(by_id: Mapping[str, View]) -> set[str]:
     return max(groups, key=rank_group, default=set())
 
 
-def _build_running_member(view: View, is_joined: bool) -> Member:
+def _build_running_member(view: View, is_joined: bool) -> TopologyMember:
     line = view.myself
-    return Member(
+    return TopologyMember(
         id=line.id,
         name=view.name,
         machine=view.instance.machine if view.instance else view.address.rpartition(":")[0],
@@ -90,7 +90,7 @@ def _build_running_member(view: View, is_joined: bool) -> Member:
     )
 
 
-def _build_unreachable_members(cluster: Sequence[View], answers: Sequence[View]) -> list[Member]:
+def _build_unreachable_members(cluster: Sequence[View], answers: Sequence[View]) -> list[TopologyMember]:
     """Return the members that did not answer, as the others describe them."""
     ids = {view.myself.id for view in answers}
     used = {address for view in answers for address in (view.address, view.myself.address)}
@@ -106,7 +106,7 @@ def _build_unreachable_members(cluster: Sequence[View], answers: Sequence[View])
         # "fail" needs a majority of masters. Without one, a dead member stays at "fail?" for ever.
         is_failed = any("fail" in entry.flags for entry in lines) or all(entry.is_failing for entry in lines)
         members.append(
-            Member(
+            TopologyMember(
                 id=node,
                 name=f"the former member {node[:8]}" if is_replaced else f"{line.address} ({node[:8]})",
                 machine=line.host,
@@ -123,7 +123,7 @@ def _build_unreachable_members(cluster: Sequence[View], answers: Sequence[View])
     return members
 
 
-def _identify_unreachable_members(unreachable: Sequence[Member], unanswered: Sequence[View]) -> list[View]:
+def _identify_unreachable_members(unreachable: Sequence[TopologyMember], unanswered: Sequence[View]) -> list[View]:
     """Match unreachable members with declared instances, and return the views that match no member.
 
     The cluster knows a member by the ports that it announces. They may differ from the declared one.

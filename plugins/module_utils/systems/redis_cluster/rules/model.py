@@ -56,7 +56,7 @@ class View:
 
 
 @dataclass
-class Member:
+class TopologyMember:
     """One member of the cluster, or an instance that is about to become one."""
 
     id: str
@@ -112,7 +112,7 @@ class Member:
 class Topology:
     """The cluster as all instances together describe it."""
 
-    members: dict[str, Member]
+    members: dict[str, TopologyMember]
     open_slots: frozenset[int] = frozenset()
     """Slots in the middle of a move: a master has marked them, or holds keys in them and does not serve them."""
     copies: tuple[View, ...] = ()
@@ -120,36 +120,36 @@ class Topology:
     absent: tuple[Instance, ...] = ()
     """Declared instances that do not answer and that no member knows."""
 
-    def list_joined(self) -> list[Member]:
+    def list_joined(self) -> list[TopologyMember]:
         """Return the members that have joined the cluster."""
         return [member for member in self.members.values() if member.is_joined]
 
-    def list_running(self) -> list[Member]:
+    def list_running(self) -> list[TopologyMember]:
         """Return the members of the cluster that answer."""
         return [member for member in self.list_joined() if member.is_alive]
 
-    def list_not_joined(self) -> list[Member]:
+    def list_not_joined(self) -> list[TopologyMember]:
         """Return the instances that answer and are not in the cluster."""
         return [member for member in self.members.values() if not member.is_joined]
 
-    def list_serving_masters(self) -> list[Member]:
+    def list_serving_masters(self) -> list[TopologyMember]:
         """Return the masters that serve slots."""
         return [member for member in self.list_joined() if member.serves_slots]
 
-    def list_replicas(self, master: str) -> list[Member]:
+    def list_replicas(self, master: str) -> list[TopologyMember]:
         """Return the replicas of a master that answer."""
         return [member for member in self.list_running() if member.master == master]
 
-    def list_shard_members(self, master: Member) -> list[Member]:
+    def list_shard_members(self, master: TopologyMember) -> list[TopologyMember]:
         """Return a master and its replicas."""
         return [master, *self.list_replicas(master.id)]
 
-    def list_stray_key_holders(self, slot: int) -> list[Member]:
+    def list_stray_key_holders(self, slot: int) -> list[TopologyMember]:
         """Return the masters that hold keys in a slot and do not serve it."""
         masters = [member for member in self.list_running() if not member.master]
         return [member for member in masters if slot in member.view.misplaced and slot not in member.slots]
 
-    def list_stale_masters(self) -> list[Member]:
+    def list_stale_masters(self) -> list[TopologyMember]:
         """Return the masters that hold an old copy of the keys of another master.
 
         Slots move one at a time. So keys in several slots that are not being sent to it do not come from a move.
@@ -162,7 +162,7 @@ class Topology:
             and len((member.view.misplaced & served) - member.slots - self.find_slots_migrating_to(member)) > 1
         ]
 
-    def find_slots_migrating_to(self, target: Member) -> set[int]:
+    def find_slots_migrating_to(self, target: TopologyMember) -> set[int]:
         """Return the slots whose masters redirect clients to ``target``."""
         lines = [master.view.myself for master in self.list_serving_masters() if master.view.nodes]
         return {slot for line in lines for slot, node in line.migrating if node == target.id}

@@ -107,6 +107,20 @@ def _check_majority(facts: RedisFacts) -> Iterator[Finding]:
             )
 
 
+MAJORITY: Rule[Files, Runtime] = Rule(
+    "masters-on-one-machine",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_majority,
+    title="One machine has half of the masters, or more",
+    consequence="Without that machine no majority can elect a replica, and the whole cluster stops",
+    remedy=RUN_SPREAD,
+    source="github.com/redis/redis/issues/6736",
+    is_transient=True,
+)
+
+
 def _advise_spread(facts: RedisFacts, machine: str) -> str:
     shards = list_shards(facts)
     counts = Counter(shard.master.machine for shard in shards)
@@ -119,6 +133,19 @@ def _check_odd_number(facts: RedisFacts) -> Iterator[Finding]:
     masters = _count_masters(facts)
     if masters and masters % 2 == 0:
         yield Finding("", f"there are {masters} masters")
+
+
+_MASTERS_EVEN: Rule[Files, Runtime] = Rule(
+    "masters-even",
+    "advice",
+    "failover",
+    needs=["files"],
+    check=_check_odd_number,
+    title="The number of masters is even",
+    consequence="They tolerate no more failures than one master less",
+    remedy="Use an odd number",
+    source="Redis Cluster specification",
+)
 
 
 def _check_replicas_beside(facts: RedisFacts) -> Iterator[Finding]:
@@ -144,6 +171,20 @@ def _check_replicas_beside(facts: RedisFacts) -> Iterator[Finding]:
             )
 
 
+REPLICA_BESIDE: Rule[Files, Runtime] = Rule(
+    "replica-beside-master",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_replicas_beside,
+    title="A master and its replicas are on one machine",
+    consequence="With that machine, all copies of these slots are lost",
+    remedy="Send CLUSTER REPLICATE to a replica on another machine",
+    source="github.com/redis/redis/issues/2528",
+    is_transient=True,
+)
+
+
 def _check_lone_masters(facts: RedisFacts) -> Iterator[Finding]:
     """A cluster without any replica is a declared limit."""
     if design := _get_design(facts):
@@ -166,6 +207,20 @@ def _check_lone_masters(facts: RedisFacts) -> Iterator[Finding]:
                 critical_hosts=_list_hosts([master]),
                 level=None if has_replicas or has_failed else "medium",
             )
+
+
+NO_REPLICA: Rule[Files, Runtime] = Rule(
+    "no-replica",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_lone_masters,
+    title="A master has no replica",
+    consequence="If it fails, its slots are not served",
+    remedy="Start its replica, or add one on another machine",
+    source="Redis Cluster specification",
+    is_transient=True,
+)
 
 
 def _check_failover(facts: RedisFacts) -> Iterator[Finding]:
@@ -194,6 +249,19 @@ def _check_failover(facts: RedisFacts) -> Iterator[Finding]:
             )
 
 
+_FAILOVER_OFF: Rule[Files, Runtime] = Rule(
+    "failover-off",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_failover,
+    title="No replica of a master may take over",
+    consequence="If the master fails, its slots are not served",
+    remedy="Set cluster-replica-no-failover no",
+    source="redis.conf",
+)
+
+
 def _check_blocked_writes(facts: RedisFacts) -> Iterator[Finding]:
     design = _get_design(facts)
     counts = {
@@ -209,6 +277,19 @@ def _check_blocked_writes(facts: RedisFacts) -> Iterator[Finding]:
             finding = Finding(member.host, text, location, member.instance, member.instance)
             is_short = int(needed) > in_sync.get(member.label, count)
             yield replace(finding, critical_hosts=[member.host], may_stop_clients=is_short)
+
+
+_WRITES_NEED_ALL_REPLICAS: Rule[Files, Runtime] = Rule(
+    "writes-need-all-replicas",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=_check_blocked_writes,
+    title="A master needs all its replicas for a write",
+    consequence="Writes fail after a failover, and during each restart",
+    remedy="Lower min-replicas-to-write, or add a replica",
+    source="Redis replication manual",
+)
 
 
 def _check_shard_memory(facts: RedisFacts) -> Iterator[Finding]:
@@ -228,6 +309,19 @@ def _check_shard_memory(facts: RedisFacts) -> Iterator[Finding]:
                 )
 
 
+_REPLICA_SMALLER: Rule[Files, Runtime] = Rule(
+    "replica-smaller",
+    "medium",
+    "failover",
+    needs=["files", "runtime"],
+    check=_check_shard_memory,
+    title="A replica may use less memory than its master",
+    consequence="After a failover it evicts keys, or refuses writes",
+    remedy="Give all instances of a shard the same maxmemory",
+    source="Redis replication manual",
+)
+
+
 def _check_roles(facts: RedisFacts) -> Iterator[Finding]:
     for member, instance in list_instances(facts):
         if instance["slots"] and not instance["place"]["may_be_master"]:
@@ -235,99 +329,26 @@ def _check_roles(facts: RedisFacts) -> Iterator[Finding]:
             yield Finding(member.host, text, subject=member.label, instance=member.instance)
 
 
-MAJORITY: Rule[Files, Runtime] = Rule(
-    "masters-on-one-machine",
-    "high",
-    "failover",
-    needs=["files"],
-    check=_check_majority,
-    title="One machine has half of the masters, or more",
-    consequence="Without that machine no majority can elect a replica, and the whole cluster stops",
-    remedy=RUN_SPREAD,
-    source="github.com/redis/redis/issues/6736",
-    is_transient=True,
+_MASTER_DECLARED_AS_REPLICA: Rule[Files, Runtime] = Rule(
+    "master-declared-as-replica",
+    "medium",
+    "upkeep",
+    needs=["runtime"],
+    check=_check_roles,
+    title="An instance with role: replica is a master",
+    consequence="It serves the clients that you wanted to keep from it",
+    remedy="Run steadfast.ha.redis_cluster_move for another node of its shard",
+    source="the inventory",
 )
-REPLICA_BESIDE: Rule[Files, Runtime] = Rule(
-    "replica-beside-master",
-    "high",
-    "failover",
-    needs=["files"],
-    check=_check_replicas_beside,
-    title="A master and its replicas are on one machine",
-    consequence="With that machine, all copies of these slots are lost",
-    remedy="Send CLUSTER REPLICATE to a replica on another machine",
-    source="github.com/redis/redis/issues/2528",
-    is_transient=True,
-)
-NO_REPLICA: Rule[Files, Runtime] = Rule(
-    "no-replica",
-    "high",
-    "failover",
-    needs=["files"],
-    check=_check_lone_masters,
-    title="A master has no replica",
-    consequence="If it fails, its slots are not served",
-    remedy="Start its replica, or add one on another machine",
-    source="Redis Cluster specification",
-    is_transient=True,
-)
+
+
 RULES: Sequence[Rule[Files, Runtime]] = (
     MAJORITY,
     REPLICA_BESIDE,
     NO_REPLICA,
-    Rule(
-        "failover-off",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_failover,
-        title="No replica of a master may take over",
-        consequence="If the master fails, its slots are not served",
-        remedy="Set cluster-replica-no-failover no",
-        source="redis.conf",
-    ),
-    Rule(
-        "writes-need-all-replicas",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=_check_blocked_writes,
-        title="A master needs all its replicas for a write",
-        consequence="Writes fail after a failover, and during each restart",
-        remedy="Lower min-replicas-to-write, or add a replica",
-        source="Redis replication manual",
-    ),
-    Rule(
-        "replica-smaller",
-        "medium",
-        "failover",
-        needs=["files", "runtime"],
-        check=_check_shard_memory,
-        title="A replica may use less memory than its master",
-        consequence="After a failover it evicts keys, or refuses writes",
-        remedy="Give all instances of a shard the same maxmemory",
-        source="Redis replication manual",
-    ),
-    Rule(
-        "master-declared-as-replica",
-        "medium",
-        "upkeep",
-        needs=["runtime"],
-        check=_check_roles,
-        title="An instance with role: replica is a master",
-        consequence="It serves the clients that you wanted to keep from it",
-        remedy="Run steadfast.ha.redis_cluster_move for another node of its shard",
-        source="the inventory",
-    ),
-    Rule(
-        "masters-even",
-        "advice",
-        "failover",
-        needs=["files"],
-        check=_check_odd_number,
-        title="The number of masters is even",
-        consequence="They tolerate no more failures than one master less",
-        remedy="Use an odd number",
-        source="Redis Cluster specification",
-    ),
+    _FAILOVER_OFF,
+    _WRITES_NEED_ALL_REPLICAS,
+    _REPLICA_SMALLER,
+    _MASTER_DECLARED_AS_REPLICA,
+    _MASTERS_EVEN,
 )

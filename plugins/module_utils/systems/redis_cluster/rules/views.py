@@ -96,11 +96,177 @@ def _select(name: str, facts: RedisFacts) -> Iterator[Finding]:
     return (finding for finding in _list_located(facts) if finding.rule == name)
 
 
+_CLUSTER_DOWN: Rule[Files, Runtime] = Rule(
+    "cluster-down",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=functools.partial(_select, "cluster-down"),
+    title="Slots are not served",
+    consequence="Clients get errors for these keys, or for all",
+    remedy="Run steadfast.ha.redis_cluster_fix",
+    source="Redis Cluster specification",
+    is_transient=True,
+)
+
+
+_WRITE_FAILS: Rule[Files, Runtime] = Rule(
+    "write-fails",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=functools.partial(_select, "write-fails"),
+    title="A master does not take a write from another node",
+    consequence="Clients cannot write these keys",
+    remedy="Read the log of the master",
+    source="a test write",
+    is_transient=True,
+)
+
+
+_ADDRESS_SHARED: Rule[Files, Runtime] = Rule(
+    "address-shared",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=functools.partial(_select, "address-shared"),
+    title="Two members announce the same address",
+    consequence="Clients reach only one of them",
+    remedy="Check cluster-announce-port",
+    source="redis.conf",
+)
+
+
+_BUS_UNREACHABLE: Rule[Files, Runtime] = Rule(
+    "bus-unreachable",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=functools.partial(_select, "bus-unreachable"),
+    title="Members cannot reach each other on the cluster bus",
+    consequence="Votes are missing, and a member that restarts cannot join",
+    remedy="Check the firewall",
+    source="Redis Cluster specification",
+    is_transient=True,
+)
+
+
+_CLUSTER_INCONSISTENT: Rule[Files, Runtime] = Rule(
+    "cluster-inconsistent",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=functools.partial(_select, "cluster-inconsistent"),
+    title="Slots are open, or members disagree",
+    consequence="Clients get errors for some keys, now or after the next failover",
+    remedy="Run redis-cli or valkey-cli with --cluster check ADDRESS:PORT. Take a backup before any repair",
+    source="Redis Cluster tutorial",
+    is_transient=True,
+    may_stop_clients=True,
+)
+
+
+_NODE_ID_COPIED: Rule[Files, Runtime] = Rule(
+    "node-id-copied",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=functools.partial(_select, "node-id-copied"),
+    title="Two instances have the same node id",
+    consequence="The others take them for one member",
+    remedy="Run steadfast.ha.redis_cluster_fix with the repair reset_copy",
+    source="Redis Cluster specification",
+)
+
+
+_MEMBER_NOT_JOINED: Rule[Files, Runtime] = Rule(
+    "member-not-joined",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=functools.partial(_select, "member-not-joined"),
+    title="An instance has no place in the cluster",
+    consequence="It holds no copy, and cannot take over",
+    remedy="Run steadfast.ha.redis_cluster_fix",
+    source="Redis Cluster tutorial",
+    is_transient=True,
+)
+
+
+_REPLICA_LINK_DOWN: Rule[Files, Runtime] = Rule(
+    "replica-link-down",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=functools.partial(_select, "replica-link-down"),
+    title="A replica does not follow its master",
+    consequence="A failover loses the writes since then, or does not happen",
+    remedy="Read the log of the replica",
+    source="Redis replication manual",
+    is_transient=True,
+)
+
+
+_REPLICAS_MISSING: Rule[Files, Runtime] = Rule(
+    "replicas-missing",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=functools.partial(_select, "replicas-missing"),
+    title="A master has fewer replicas than are declared",
+    consequence="Its shard survives fewer losses than planned",
+    remedy="Run steadfast.ha.redis_cluster_fix",
+    source="the inventory",
+    is_transient=True,
+)
+
+
+_TOPOLOGY_NOT_AS_DECLARED: Rule[Files, Runtime] = Rule(
+    "topology-not-as-declared",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=functools.partial(_select, "topology-not-as-declared"),
+    title="The cluster has other members than the inventory",
+    consequence="The role does not look after the instances that it does not know",
+    remedy="Correct the inventory, or run steadfast.ha.redis_cluster",
+    source="the inventory",
+)
+
+
+_FUNCTIONS_MISSING: Rule[Files, Runtime] = Rule(
+    "functions-missing",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=functools.partial(_select, "functions-missing"),
+    title="A master lacks a function library of the others",
+    consequence="FCALL fails for its keys",
+    remedy="Load the library there",
+    source="Redis functions manual",
+)
+
+
 def _check_answers(facts: RedisFacts) -> Iterator[Outcome]:
     yield from _select("member-unreachable", facts)
     for member, instance in list_instances(facts):
         if member.pid and not instance["running"]:
             yield NotChecked(f"{member.label} cannot be asked", hides_service=True)
+
+
+_MEMBER_UNREACHABLE: Rule[Files, Runtime] = Rule(
+    "member-unreachable",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_answers,
+    title="An instance does not answer",
+    consequence="Clients cannot use it, now or after a failover",
+    remedy="Check its log, its password and the firewall",
+    source="a request from another node",
+    is_transient=True,
+    may_stop_clients=True,
+)
 
 
 def _check_stopped(facts: RedisFacts) -> Iterator[Finding]:
@@ -129,161 +295,34 @@ def _check_failed(facts: RedisFacts) -> Iterator[Finding]:
         )
 
 
+_FAILED_MEMBER: Rule[Files, Runtime] = Rule(
+    "failed-member",
+    "medium",
+    "failover",
+    needs=["runtime"],
+    check=_check_failed,
+    title="The cluster has a member that has failed",
+    consequence="There are fewer copies than planned, and clients may wait for its address",
+    remedy="Start it, or send CLUSTER FORGET to all other members",
+    source="Redis Cluster tutorial",
+    is_transient=True,
+)
+
+
 #: A start by hand can lose keys, so this one says how to start each instance.
 STOPPED: Rule[Files, Runtime] = replace(MEMBER_STOPPED, check=_check_stopped)
 RULES: Sequence[Rule[Files, Runtime]] = (
-    Rule(
-        "cluster-down",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=functools.partial(_select, "cluster-down"),
-        title="Slots are not served",
-        consequence="Clients get errors for these keys, or for all",
-        remedy="Run steadfast.ha.redis_cluster_fix",
-        source="Redis Cluster specification",
-        is_transient=True,
-    ),
-    Rule(
-        "write-fails",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=functools.partial(_select, "write-fails"),
-        title="A master does not take a write from another node",
-        consequence="Clients cannot write these keys",
-        remedy="Read the log of the master",
-        source="a test write",
-        is_transient=True,
-    ),
-    Rule(
-        "address-shared",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=functools.partial(_select, "address-shared"),
-        title="Two members announce the same address",
-        consequence="Clients reach only one of them",
-        remedy="Check cluster-announce-port",
-        source="redis.conf",
-    ),
-    Rule(
-        "member-unreachable",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_answers,
-        title="An instance does not answer",
-        consequence="Clients cannot use it, now or after a failover",
-        remedy="Check its log, its password and the firewall",
-        source="a request from another node",
-        is_transient=True,
-        may_stop_clients=True,
-    ),
-    Rule(
-        "bus-unreachable",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=functools.partial(_select, "bus-unreachable"),
-        title="Members cannot reach each other on the cluster bus",
-        consequence="Votes are missing, and a member that restarts cannot join",
-        remedy="Check the firewall",
-        source="Redis Cluster specification",
-        is_transient=True,
-    ),
-    Rule(
-        "cluster-inconsistent",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=functools.partial(_select, "cluster-inconsistent"),
-        title="Slots are open, or members disagree",
-        consequence="Clients get errors for some keys, now or after the next failover",
-        remedy="Run redis-cli or valkey-cli with --cluster check ADDRESS:PORT. Take a backup before any repair",
-        source="Redis Cluster tutorial",
-        is_transient=True,
-        may_stop_clients=True,
-    ),
-    Rule(
-        "node-id-copied",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=functools.partial(_select, "node-id-copied"),
-        title="Two instances have the same node id",
-        consequence="The others take them for one member",
-        remedy="Run steadfast.ha.redis_cluster_fix with the repair reset_copy",
-        source="Redis Cluster specification",
-    ),
-    Rule(
-        "member-not-joined",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=functools.partial(_select, "member-not-joined"),
-        title="An instance has no place in the cluster",
-        consequence="It holds no copy, and cannot take over",
-        remedy="Run steadfast.ha.redis_cluster_fix",
-        source="Redis Cluster tutorial",
-        is_transient=True,
-    ),
-    Rule(
-        "replica-link-down",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=functools.partial(_select, "replica-link-down"),
-        title="A replica does not follow its master",
-        consequence="A failover loses the writes since then, or does not happen",
-        remedy="Read the log of the replica",
-        source="Redis replication manual",
-        is_transient=True,
-    ),
-    Rule(
-        "replicas-missing",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=functools.partial(_select, "replicas-missing"),
-        title="A master has fewer replicas than are declared",
-        consequence="Its shard survives fewer losses than planned",
-        remedy="Run steadfast.ha.redis_cluster_fix",
-        source="the inventory",
-        is_transient=True,
-    ),
-    Rule(
-        "topology-not-as-declared",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=functools.partial(_select, "topology-not-as-declared"),
-        title="The cluster has other members than the inventory",
-        consequence="The role does not look after the instances that it does not know",
-        remedy="Correct the inventory, or run steadfast.ha.redis_cluster",
-        source="the inventory",
-    ),
-    Rule(
-        "functions-missing",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=functools.partial(_select, "functions-missing"),
-        title="A master lacks a function library of the others",
-        consequence="FCALL fails for its keys",
-        remedy="Load the library there",
-        source="Redis functions manual",
-    ),
-    Rule(
-        "failed-member",
-        "medium",
-        "failover",
-        needs=["runtime"],
-        check=_check_failed,
-        title="The cluster has a member that has failed",
-        consequence="There are fewer copies than planned, and clients may wait for its address",
-        remedy="Start it, or send CLUSTER FORGET to all other members",
-        source="Redis Cluster tutorial",
-        is_transient=True,
-    ),
+    _CLUSTER_DOWN,
+    _WRITE_FAILS,
+    _ADDRESS_SHARED,
+    _MEMBER_UNREACHABLE,
+    _BUS_UNREACHABLE,
+    _CLUSTER_INCONSISTENT,
+    _NODE_ID_COPIED,
+    _MEMBER_NOT_JOINED,
+    _REPLICA_LINK_DOWN,
+    _REPLICAS_MISSING,
+    _TOPOLOGY_NOT_AS_DECLARED,
+    _FUNCTIONS_MISSING,
+    _FAILED_MEMBER,
 )

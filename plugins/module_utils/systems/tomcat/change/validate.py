@@ -15,7 +15,7 @@ from ....host import systemd
 from ....host.accounts import acting_as, find_unused_account
 from ....host.directories import is_named
 from ....host.files import FileEntry, diff_texts, hash_file, is_left_alone, read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.paths import expand_pattern
 from ....host.process import Run
 from ....parsing.xml_text import remove_comments
@@ -248,7 +248,7 @@ def _check_ports(run: Run, config: TomcatConfig, listeners: list[ports.Listener]
     """Return why an instance could not open its ports. The Tomcats that it replaces will close theirs."""
     if not check_listeners(run, listeners, own_pids):
         return []
-    tomcats = find_tomcats(Node(run))
+    tomcats = find_tomcats(Inspector(run))
     own_pids = [*own_pids, *(tomcat.pid for tomcat in tomcats if tomcat.name in config["former_units"])]
     unmet = check_listeners(run, listeners, own_pids)
     if unmet != check_listeners(run, listeners, [*own_pids, *(tomcat.pid for tomcat in tomcats)]):

@@ -15,7 +15,7 @@ from typing import Optional
 from ....host import systemd
 from ....host.accounts import ROOT, Account, acting_as
 from ....host.files import read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.network import resolve_name
 from ....host.process import HostError, read_environment
 from ....host.process_table import Process, read_program
@@ -61,7 +61,7 @@ class FoundApache:
 
     @property
     def subject(self) -> Process:
-        """What ``Node.examine`` takes."""
+        """What ``Inspector.examine`` takes."""
         return Process(self.pid, 0, "apache", [], self.unit, is_in_container=False, account=self.account)
 
     def list_directives(self) -> list[Directive]:
@@ -69,7 +69,7 @@ class FoundApache:
         scopes = [self.parsed.main, *(site.host.scope for site in self.parsed.sites)]
         return [directive for scope in scopes for directive in scope.directives if directive.name.startswith("jk")]
 
-    def read_members(self) -> tuple[str, list[status.Member]]:
+    def read_members(self) -> tuple[str, list[status.BalancerMember]]:
         """Return the URL of a status worker and its answer. Without one: '', and what workers.properties says."""
         file = self.parsed.workers
         if self.pid:
@@ -81,14 +81,14 @@ class FoundApache:
                         if (members := status.try_read_members(url)) is not None:
                             return url, members
         return "", [
-            status.Member(name, balancer.name, "N/A", file.workers[name].activation, 0, 0, 0, 0)
+            status.BalancerMember(name, balancer.name, "N/A", file.workers[name].activation, 0, 0, 0, 0)
             for balancer in file.workers.values()
             if balancer.type == "lb" and balancer.name in file.listed
             for name in file.list_members(balancer.name)
         ]
 
 
-def find_apache(node: Node) -> Optional[FoundApache]:
+def find_apache(node: Inspector) -> Optional[FoundApache]:
     """Return the first Apache with mod_jk: one that root has started, the stopped one of the distribution, a user's."""
     processes = node.find_processes("apache2", "httpd")
     of_users = [process for process in processes if not node.is_started_by_root(process)]
@@ -102,14 +102,14 @@ def find_apache(node: Node) -> Optional[FoundApache]:
     return apache
 
 
-def _find_running(node: Node, processes: Sequence[Process]) -> Optional[FoundApache]:
+def _find_running(node: Inspector, processes: Sequence[Process]) -> Optional[FoundApache]:
     for process in processes:
         if apache := node.examine(process, functools.partial(_inspect_process, node, process)):
             return apache
     return None
 
 
-def _inspect_process(node: Node, process: Process) -> Optional[FoundApache]:
+def _inspect_process(node: Inspector, process: Process) -> Optional[FoundApache]:
     options = dict(zip(process.arguments, process.arguments[1:]))
     program = read_program(process.pid)
     may_run = process.is_root and not describe_unsafe_command([program])
@@ -207,7 +207,7 @@ class _IncludeReader:
             self._add_paths(self._find_paths(os.path.join(self._defines["ServerRoot"], check_pattern(argument))))
 
 
-def list_host_addresses(node: Node) -> list[str]:
+def list_host_addresses(node: Inspector) -> list[str]:
     """Return the addresses of this node, without those of bridges for containers, which many hosts have."""
     return [
         entry["address"]
@@ -217,13 +217,13 @@ def list_host_addresses(node: Node) -> list[str]:
     ]
 
 
-def resolve_worker_host(node: Node, host: str) -> list[str]:
+def resolve_worker_host(node: Inspector, host: str) -> list[str]:
     """Return the addresses of the machine that a worker connects to."""
     addresses = resolve_name(host)
     return list_host_addresses(node) if any(map(is_loopback, addresses)) else addresses
 
 
-def read_role_apache(node: Node, layout: Layout, *, has_sites: bool) -> FoundApache:
+def read_role_apache(node: Inspector, layout: Layout, *, has_sites: bool) -> FoundApache:
     """Return the Apache that the role has set up. Without ``has_sites``, only jk.conf and the workers are read."""
     unit = f"{layout['service_name'].removesuffix('.service')}.service"
     properties = systemd.read_unit(node.run, unit, "ActiveState", "MainPID")

@@ -29,7 +29,7 @@ def read_balancer(
     run: Run,
     expected: Duties,
     parsed: ParsedBalancer,
-    all_members: Optional[list[status.Member]],
+    all_members: Optional[list[status.BalancerMember]],
     *,
     absent: Sequence[str],
     addresses: Sequence[str],
@@ -79,7 +79,11 @@ def _build_fault(rule: str, text: str, subject: str = "", location: str = "") ->
 
 
 def _ask_workers(
-    expected: Duties, file: WorkersFile, all_members: list[status.Member], absent: Sequence[str], state: BalancerState
+    expected: Duties,
+    file: WorkersFile,
+    all_members: list[status.BalancerMember],
+    absent: Sequence[str],
+    state: BalancerState,
 ) -> list[str]:
     """Note in a state the workers that get users, and their faults. Return those that can serve."""
     live = file.workers

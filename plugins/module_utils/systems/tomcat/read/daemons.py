@@ -17,7 +17,7 @@ from ....catalogue.peers import limit_keys
 from ....host.accounts import acting_as
 from ....host.files import hash_file
 from ....host.includes import describe_unsafe_config
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.listeners import is_listening_at
 from ....host.network import resolve_name
 from ....host.process import read_environment
@@ -57,7 +57,7 @@ def build_daemon(name: str, label: str, unit: str, pid: int = 0) -> Daemon:
     )
 
 
-def _describe_surroundings(node: Node) -> files.Surroundings:
+def _describe_surroundings(node: Inspector) -> files.Surroundings:
     def digest(secret: str) -> str:
         salted = node.hide(secret)
         # Without a salt, a long digest would let a reader of the result try out guesses.
@@ -81,7 +81,7 @@ def _resolve(name: str) -> list[str]:
         return []
 
 
-def describe_tomcat(node: Node, tomcat: FoundTomcat, name: str, label: str, *, is_thorough: bool) -> Daemon:
+def describe_tomcat(node: Inspector, tomcat: FoundTomcat, name: str, label: str, *, is_thorough: bool) -> Daemon:
     """Return a Tomcat as a daemon. ``is_thorough``: whether the part files is asked for. Raises OSError."""
     daemon = build_daemon(name, label, tomcat.unit, tomcat.pid)
     if not tomcat.base:
@@ -122,7 +122,7 @@ def describe_tomcat(node: Node, tomcat: FoundTomcat, name: str, label: str, *, i
     return daemon
 
 
-def _identify_archive(node: Node, path: str) -> str:
+def _identify_archive(node: Inspector, path: str) -> str:
     stored = _STORED_ARCHIVE.search(path)
     return node.digest(stored[1] if stored else hash_file(path)[:16])
 
@@ -134,7 +134,7 @@ def _read_version(home: str) -> str:
     return ""
 
 
-def _add_sockets(node: Node, tomcat: FoundTomcat, daemon: Daemon) -> None:
+def _add_sockets(node: Inspector, tomcat: FoundTomcat, daemon: Daemon) -> None:
     """Note the keys of a Tomcat, and the address at which its AJP connector really listens."""
     sockets = [entry for entry in node.listeners if tomcat.pid in entry["pids"]]
     keys = [f"{address}:{entry['port']}" for address in list_host_addresses(node) for entry in sockets]
@@ -158,7 +158,7 @@ def _list_configured_keys(facts: TomcatFiles) -> list[str]:
     return keys
 
 
-def _list_proven_keys(node: Node, tomcat: FoundTomcat) -> list[str]:
+def _list_proven_keys(node: Inspector, tomcat: FoundTomcat) -> list[str]:
     """Return where a balancer arrives at this Tomcat, and at no process of another user."""
     sockets = [entry for entry in node.listeners if entry["protocol"] == "tcp"]
     keys = []
@@ -173,7 +173,7 @@ def _list_proven_keys(node: Node, tomcat: FoundTomcat) -> list[str]:
     return keys
 
 
-def describe_apache(node: Node, apache: FoundApache, instances: Mapping[str, str], *, is_thorough: bool) -> Daemon:
+def describe_apache(node: Inspector, apache: FoundApache, instances: Mapping[str, str], *, is_thorough: bool) -> Daemon:
     """Return an Apache as a daemon. ``instances``: worker -> the Tomcat behind it, as far as the role knows."""
     daemon = build_daemon("", "", apache.unit, apache.pid)
     parsed = apache.parsed
@@ -218,7 +218,7 @@ def _explain_missing_test(apache: FoundApache) -> str:
     return reason and f"Apache tests its files as root, and {reason}"
 
 
-def _test_apache(node: Node, apache: FoundApache, daemon: Daemon) -> None:
+def _test_apache(node: Inspector, apache: FoundApache, daemon: Daemon) -> None:
     """Note the version of a running Apache, and where its own test finds an error. Only its exit code tells that."""
     if reason := _explain_missing_test(apache):
         daemon["not_checked"].append(reason)

@@ -11,7 +11,7 @@ from ....programs.stored import format_stored, parse_stored
 from ..config.file_set import write_path
 from ..config.mod_jk.types import ManualActivation
 from ..config.mod_jk.workers_parser import Worker
-from .status import Member
+from .status import BalancerMember
 
 #: worker -> its activation before the role drained it. Like a drain, the file does not outlast a reboot.
 TEMPORARY_FILE = "/run/steadfast-mod-jk-drains.json"
@@ -29,7 +29,7 @@ def read_temporary_drains() -> dict[str, str]:
     return drains
 
 
-def record_activation_change(members: Sequence[Member], is_temporary: bool) -> None:
+def record_activation_change(members: Sequence[BalancerMember], is_temporary: bool) -> None:
     """Record who is about to change these members: the role, or an operator. Raises OSError."""
     drains = read_temporary_drains()
     activations = {member.name: member.activation for member in members}
@@ -49,7 +49,9 @@ def clear_temporary_drains() -> None:
         write_path(TEMPORARY_FILE, None)
 
 
-def find_manual_activations(members: Sequence[Member], workers: Mapping[str, Worker]) -> dict[str, ManualActivation]:
+def find_manual_activations(
+    members: Sequence[BalancerMember], workers: Mapping[str, Worker]
+) -> dict[str, ManualActivation]:
     """Return the workers to which an operator has given another activation than the one in ``workers``."""
     drains = read_temporary_drains()
     return {

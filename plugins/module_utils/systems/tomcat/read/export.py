@@ -23,7 +23,7 @@ from ....host.accounts import acting_as
 from ....host.claims import check_plain_paths
 from ....host.exported_files import COMMENT_ANYWHERE, COMMENT_ON_OWN_LINE, export_text
 from ....host.files import hash_file, read_blocks, read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.process import HostError, read_environment
 from ....host.process_table import read_program
 from ....host.process_unit import find_supervisor, format_unit
@@ -119,7 +119,7 @@ class Export(TypedDict, total=False):
     apache: ApacheExport
 
 
-def read_export(node: Node, member: TomcatMember) -> Export:
+def read_export(node: Inspector, member: TomcatMember) -> Export:
     """Return the files and secrets of a member. Raises HostError and OSError."""
     if not member.pid:
         raise HostError(f"{member.program} does not run. Start it")
@@ -161,7 +161,7 @@ def export_apache(apache: FoundApache) -> ApacheExport:
     )
 
 
-def export_tomcat(node: Node, tomcat: FoundTomcat) -> TomcatExport:
+def export_tomcat(node: Inspector, tomcat: FoundTomcat) -> TomcatExport:
     """Return all that an instance needs to take the place of a Tomcat. Raises HostError and OSError."""
     if read_text(f"/proc/{tomcat.pid}/comm").strip() == "jsvc":
         raise HostError("jsvc hides the user and the Java of this Tomcat. Start it with startup.sh first")
@@ -261,7 +261,7 @@ def _write_out_properties(tomcat: FoundTomcat) -> tuple[str, list[str]]:
     return text, sorted(names)
 
 
-def _list_unit_settings(node: Node, tomcat: FoundTomcat) -> list[str]:
+def _list_unit_settings(node: Inspector, tomcat: FoundTomcat) -> list[str]:
     """Return the lines with which the role's unit lets a Tomcat read and write what it can now. Raises HostError."""
     if tomcat.unit:
         unit = systemd.read_unit(node.run, tomcat.unit, *_UNIT_SETTINGS)

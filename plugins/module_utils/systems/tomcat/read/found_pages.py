@@ -10,7 +10,7 @@ import time
 from collections.abc import Sequence
 from dataclasses import replace
 
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.network import resolve_name
 from ..config.mod_jk.pages import describe_page, list_used_workers
 from ..config.mod_jk.types import BalancerState, Duties, Page
@@ -23,7 +23,9 @@ from .balancer import read_balancer, request_at_worker
 _REPLICATION_PAUSES_S = (0.1, 1.0)
 
 
-def read_found_balancer(node: Node, apache: FoundApache, paths: Sequence[str], absent: Sequence[str]) -> BalancerState:
+def read_found_balancer(
+    node: Inspector, apache: FoundApache, paths: Sequence[str], absent: Sequence[str]
+) -> BalancerState:
     """Return the state of a balancer. ``paths``: context paths to try, beside those that mounts begin with."""
     file = apache.parsed.workers
     url, members = apache.read_members()

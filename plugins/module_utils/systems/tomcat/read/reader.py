@@ -6,14 +6,14 @@ from __future__ import annotations
 
 from ....catalogue.facts import NODE_PARTS
 from ....catalogue.reader import Reader
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ..types import State
 from .export import read_export
 from .members import list_members
 from .state import DEFAULT_RECORD_FILE, Query, read_drained, read_record, read_state
 
 
-def find_states(node: Node) -> list[State]:
+def find_states(node: Inspector) -> list[State]:
     """Return the state of this node if it has a Tomcat or an Apache with mod_jk, whoever has set them up."""
     expected = read_record(DEFAULT_RECORD_FILE)
     state = read_state(

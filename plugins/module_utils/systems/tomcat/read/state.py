@@ -16,7 +16,7 @@ from ....catalogue.facts import Part
 from ....host import network, systemd
 from ....host.accounts import acting_as
 from ....host.files import read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....pipeline.rendered_files import format_mark
 from ....programs.stored import parse_stored
 from ..config.catalina.names import format_unit, is_absent
@@ -67,7 +67,7 @@ class Query:
     finds_all: bool = False
 
 
-def read_state(node: Node, query: Query) -> State:
+def read_state(node: Inspector, query: Query) -> State:
     """Return the state of this node, without the part machine."""
     state = _start_state(node, query)
     units = find_instances(node.run, query.service_name)
@@ -97,7 +97,7 @@ def read_state(node: Node, query: Query) -> State:
     return state
 
 
-def _start_state(node: Node, query: Query) -> State:
+def _start_state(node: Inspector, query: Query) -> State:
     expected = query.expected
     interfaces = node.interfaces
     addresses = [entry["address"] for entries in interfaces.values() for entry in entries if entry["scope"] == "global"]
@@ -129,7 +129,14 @@ def _start_state(node: Node, query: Query) -> State:
 
 
 def _add_tomcat(
-    node: Node, query: Query, state: State, tomcat: FoundTomcat, *, name: str, label: str, unit: Optional[InstanceUnit]
+    node: Inspector,
+    query: Query,
+    state: State,
+    tomcat: FoundTomcat,
+    *,
+    name: str,
+    label: str,
+    unit: Optional[InstanceUnit],
 ) -> InstanceState:
     """Add a Tomcat to a state, and return it. ``unit`` is that of an instance of the role. Raises OSError."""
     if unit:
@@ -162,7 +169,7 @@ def _add_tomcat(
 
 
 def _add_found_tomcats(
-    node: Node, query: Query, state: State, units: Collection[InstanceUnit], *, takes_all: bool
+    node: Inspector, query: Query, state: State, units: Collection[InstanceUnit], *, takes_all: bool
 ) -> list[str]:
     """Add the Tomcats that the role has not made, or only the former ones. Return their context paths."""
     unit_names = {unit.name for unit in units}
@@ -240,7 +247,7 @@ def _get_expected_balancer(query: Query) -> Optional[ExpectedBalancer]:
     return None
 
 
-def _add_found_apache(node: Node, query: Query, state: State, apache: FoundApache, paths: Sequence[str]) -> None:
+def _add_found_apache(node: Inspector, query: Query, state: State, apache: FoundApache, paths: Sequence[str]) -> None:
     balancer = read_found_balancer(node, apache, paths, query.absent)
     daemon = daemons.describe_apache(node, apache, {}, is_thorough="files" in query.parts)
     if apache.pid and not balancer["status_url"]:
@@ -249,7 +256,7 @@ def _add_found_apache(node: Node, query: Query, state: State, apache: FoundApach
     _add_balancer(state, balancer, daemon)
 
 
-def _add_role_apache(node: Node, query: Query, state: State, expected: ExpectedBalancer) -> None:
+def _add_role_apache(node: Inspector, query: Query, state: State, expected: ExpectedBalancer) -> None:
     is_thorough = "files" in query.parts
     # An adoption may have left the applications or the mounts where they were. Then the variables name no page.
     lacks_pages = bool(query.expected and query.former_units and not expected["pages"])
@@ -268,7 +275,7 @@ def _add_role_apache(node: Node, query: Query, state: State, expected: ExpectedB
     _add_balancer(state, balancer, daemons.describe_apache(node, apache, instances, is_thorough=is_thorough))
 
 
-def _is_apache_stopped(node: Node, layout: Layout) -> bool:
+def _is_apache_stopped(node: Inspector, layout: Layout) -> bool:
     """Return whether an Apache that starts at boot with the role's files was stopped in order, or is masked."""
     unit = systemd.read_unit(node.run, layout["service_name"], "ActiveState", "UnitFileState")
     is_stopped = (unit.get("ActiveState"), unit.get("UnitFileState")) == ("inactive", "enabled")
@@ -285,7 +292,7 @@ def _add_balancer(state: State, balancer: BalancerState, daemon: Daemon) -> None
     daemon["not_checked"] += balancer["not_checked"]
 
 
-def _finish_state(node: Node, query: Query, state: State) -> None:
+def _finish_state(node: Inspector, query: Query, state: State) -> None:
     is_balancer_running = bool(state["balancer"] and state["balancer"]["running"])
     state["running"] = is_balancer_running or any(instance["running"] for instance in state["instances"].values())
     if not query.finds_all:  # A check-up reports these itself.

@@ -27,7 +27,7 @@ _LINE = re.compile(r"worker\.([A-Za-z0-9_-]+)\.([a-z_]+)=(.*)")
 
 
 @dataclass(frozen=True)
-class Member:
+class BalancerMember:
     """One member of a balancer. ``state`` is that of mod_jk: OK, OK/IDLE, OK/BUSY, ERR, ERR/FRC, ERR/REC or N/A."""
 
     name: str
@@ -58,7 +58,7 @@ class Drain:
     #: (balancer, member) -> its number of requests, and when it was last in use
     _last_use: dict[tuple[str, str], tuple[int, float]] = field(default_factory=dict)
 
-    def find_in_use(self, members: Sequence[Member], now: float) -> list[str]:
+    def find_in_use(self, members: Sequence[BalancerMember], now: float) -> list[str]:
         """Return the sorted names of the members that are not drained yet. ``now``: seconds of a monotonic clock."""
         in_use = set()
         for member in members:
@@ -104,18 +104,18 @@ def send_command(url: str, command: str, **arguments: object) -> str:
         raise OSError(repr(error)) from None
 
 
-def set_activation(url: str, member: Member, activation: str) -> None:
+def set_activation(url: str, member: BalancerMember, activation: str) -> None:
     """Set the activation of a member until the next reload. Raises OSError."""
     arguments = {"from": "list", "w": member.balancer, "sw": member.name, "vwa": _ACTIVATION_NUMBERS[activation]}
     send_command(url, "update", **arguments)
 
 
-def read_members(url: str) -> list[Member]:
+def read_members(url: str) -> list[BalancerMember]:
     """Return the members of all balancers. Raises OSError, or ValueError if no status worker has answered."""
     return parse_members(send_command(url, "list"))
 
 
-def try_read_members(url: str) -> Optional[list[Member]]:
+def try_read_members(url: str) -> Optional[list[BalancerMember]]:
     """Return the members of all balancers, or None if the status worker does not answer."""
     try:
         return read_members(url)
@@ -137,7 +137,7 @@ def read_revision(url: str) -> str:
         return ""
 
 
-def parse_members(text: str) -> list[Member]:
+def parse_members(text: str) -> list[BalancerMember]:
     """Return the members in an answer. A member of two balancers is there twice. Raises ValueError."""
     rows: dict[tuple[str, str], dict[str, str]] = {}
     balancer_of: dict[str, str] = {}
@@ -157,7 +157,7 @@ def parse_members(text: str) -> list[Member]:
             else:
                 row[key] = value
     return [
-        Member(
+        BalancerMember(
             name=name,
             balancer=balancer,
             state=row.get("state", "N/A"),
@@ -173,14 +173,14 @@ def parse_members(text: str) -> list[Member]:
     ]
 
 
-def find_faults(members: Sequence[Member], activations: Optional[Mapping[str, str]] = None) -> list[Fault]:
+def find_faults(members: Sequence[BalancerMember], activations: Optional[Mapping[str, str]] = None) -> list[Fault]:
     """Return a fault for each member that has failed, or whose activation is not that in ``activations``.
 
     A member that is not in ``activations`` has to be active.
     """
     names = [member.name for member in members]
 
-    def build_fault(rule: str, member: Member, condition: str) -> Fault:
+    def build_fault(rule: str, member: BalancerMember, condition: str) -> Fault:
         balancer = f" in {member.balancer}" if names.count(member.name) > 1 else ""
         return Fault(rule=rule, text=f"worker {member.name}{balancer} is {condition}", subject=member.name, location="")
 
@@ -195,7 +195,7 @@ def find_faults(members: Sequence[Member], activations: Optional[Mapping[str, st
     return faults
 
 
-def find_balancers_without_spare(members: Sequence[Member], names: Sequence[str]) -> list[str]:
+def find_balancers_without_spare(members: Sequence[BalancerMember], names: Sequence[str]) -> list[str]:
     """Return the balancers of the members ``names`` in which no other active member answers.
 
     They are pinged, because mod_jk reports a member as healthy until a request to it has failed.

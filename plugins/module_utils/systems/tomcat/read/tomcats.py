@@ -18,7 +18,7 @@ from typing import Optional
 from ....host import systemd
 from ....host.accounts import ROOT, Account, acting_as, find_unit_account
 from ....host.files import read_optional_bytes, read_text
-from ....host.inspection import Node
+from ....host.inspection import Inspector
 from ....host.peers import is_unit_process
 from ....host.process import HostError
 from ....host.process_table import Process
@@ -104,12 +104,12 @@ class FoundTomcat:
     ports: Sequence[int] = ()
     #: Its files are read only inside ``acting_as(account)``.
     account: Account = ROOT
-    #: see ``Node.is_started_by_root``
+    #: see ``Inspector.is_started_by_root``
     is_started_by_root: bool = True
 
     @property
     def subject(self) -> Process:
-        """What ``Node.examine`` takes."""
+        """What ``Inspector.examine`` takes."""
         return Process(self.pid, 0, "java", [], self.unit, is_in_container=False, account=self.account)
 
     @cached_property
@@ -200,7 +200,7 @@ class FoundTomcat:
         return applications
 
 
-def find_tomcats(node: Node) -> list[FoundTomcat]:
+def find_tomcats(node: Inspector) -> list[FoundTomcat]:
     """Return the Tomcats with AJP or a cluster that run, and the stopped ones whose unit has "tomcat" in its name."""
     tomcats: dict[str, FoundTomcat] = {}
     processes = node.find_processes("java", "jsvc", argument="-Dcatalina.base=")
@@ -236,7 +236,7 @@ def _read_tags(path: str) -> str:
         return remove_comments(read_text(path))
 
 
-def _inspect_process(node: Node, process: Process, processes: Sequence[Process]) -> FoundTomcat:
+def _inspect_process(node: Inspector, process: Process, processes: Sequence[Process]) -> FoundTomcat:
     """Raises HostError if the process cannot be the Tomcat that it claims to be."""
     settings = dict(argument.partition("=")[::2] for argument in process.arguments)
     base, home = (
@@ -258,7 +258,7 @@ def _inspect_process(node: Node, process: Process, processes: Sequence[Process])
     return FoundTomcat(base, home, unit, process.pid, process.arguments[1:], ports, process.account, is_started_by_root)
 
 
-def _find_stopped(node: Node, *, has_running: bool) -> list[FoundTomcat]:
+def _find_stopped(node: Inspector, *, has_running: bool) -> list[FoundTomcat]:
     """Return the Tomcats of units. Beside one that runs or is enabled, one that is disabled has been replaced."""
     names = [os.path.basename(path) for path in glob.glob(f"{systemd.ADMIN_DIR}/*.wants/*tomcat*.service")]
     if not names and not has_running:

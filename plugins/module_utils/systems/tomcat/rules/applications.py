@@ -55,6 +55,20 @@ def _check_declared_cookies(facts: TomcatFacts) -> Iterator[Finding]:
                     yield finding if cookie else replace(finding, level="medium")
 
 
+_SESSION_COOKIE_DIFFERS: TomcatRule = Rule(
+    "session-cookie-differs",
+    "high",
+    "data",
+    needs=["files"],
+    check=_check_declared_cookies,
+    title="An application names another session cookie than mod_jk",
+    consequence="Each click can go to another Tomcat",
+    remedy=_COOKIE_REMEDY,
+    advises=[_SET_COOKIE],
+    source=WORKERS_REFERENCE,
+)
+
+
 def _check_sent_cookies(facts: TomcatFacts) -> Iterator[Finding]:
     declared = tuple(f"{finding.subject.rstrip('/')}/" for finding in _check_declared_cookies(facts))
     for member, files in list_balancers(facts):
@@ -72,6 +86,20 @@ def _check_sent_cookies(facts: TomcatFacts) -> Iterator[Finding]:
                 )
 
 
+_SESSION_COOKIE_IGNORED: TomcatRule = Rule(
+    "session-cookie-ignored",
+    "high",
+    "data",
+    needs=["runtime"],
+    check=_check_sent_cookies,
+    title="A page sets a session cookie that mod_jk ignores",
+    consequence="Each click can go to another Tomcat",
+    remedy=_COOKIE_REMEDY,
+    advises=[_SET_COOKIE],
+    source=WORKERS_REFERENCE,
+)
+
+
 def _check_realms(facts: TomcatFacts) -> Iterator[Finding]:
     for member, files in list_tomcats(facts.members):
         if any(element["tag"] == "Realm" for element in files["elements"]):
@@ -82,52 +110,35 @@ def _check_realms(facts: TomcatFacts) -> Iterator[Finding]:
                 yield report(member, text, files["locations"]["Engine"], path or "/")
 
 
+_LOGIN_WITHOUT_REALM: TomcatRule = Rule(
+    "login-without-realm",
+    "medium",
+    "service",
+    needs=["files"],
+    check=_check_realms,
+    title="An application has a login, and Tomcat has no users",
+    consequence="No user can log in, unless Apache or a valve does that",
+    remedy=f"{_SET_REALM.text}. For conf/tomcat-users.xml, its class is UserDatabaseRealm",
+    advises=[_SET_REALM],
+    source="Tomcat, Realm Configuration How-To",
+)
+
+
+_DIRECTORY_READ_ONLY: TomcatRule = Rule(
+    "directory-read-only",
+    "medium",
+    "service",
+    needs=["runtime"],
+    check=None,
+    title="An application could not write a file",
+    consequence="The unit lets Tomcat write only to its instance, and to tomcat_writable_dirs",
+    remedy="Add the directory there. For a home, also add -Duser.home=DIRECTORY to tomcat_java_options",
+    source="systemd.exec(5)",
+)
+
 RULES: Sequence[TomcatRule] = (
-    Rule(
-        "session-cookie-differs",
-        "high",
-        "data",
-        needs=["files"],
-        check=_check_declared_cookies,
-        title="An application names another session cookie than mod_jk",
-        consequence="Each click can go to another Tomcat",
-        remedy=_COOKIE_REMEDY,
-        advises=[_SET_COOKIE],
-        source=WORKERS_REFERENCE,
-    ),
-    Rule(
-        "session-cookie-ignored",
-        "high",
-        "data",
-        needs=["runtime"],
-        check=_check_sent_cookies,
-        title="A page sets a session cookie that mod_jk ignores",
-        consequence="Each click can go to another Tomcat",
-        remedy=_COOKIE_REMEDY,
-        advises=[_SET_COOKIE],
-        source=WORKERS_REFERENCE,
-    ),
-    Rule(
-        "login-without-realm",
-        "medium",
-        "service",
-        needs=["files"],
-        check=_check_realms,
-        title="An application has a login, and Tomcat has no users",
-        consequence="No user can log in, unless Apache or a valve does that",
-        remedy=f"{_SET_REALM.text}. For conf/tomcat-users.xml, its class is UserDatabaseRealm",
-        advises=[_SET_REALM],
-        source="Tomcat, Realm Configuration How-To",
-    ),
-    Rule(
-        "directory-read-only",
-        "medium",
-        "service",
-        needs=["runtime"],
-        check=None,
-        title="An application could not write a file",
-        consequence="The unit lets Tomcat write only to its instance, and to tomcat_writable_dirs",
-        remedy="Add the directory there. For a home, also add -Duser.home=DIRECTORY to tomcat_java_options",
-        source="systemd.exec(5)",
-    ),
+    _SESSION_COOKIE_DIFFERS,
+    _SESSION_COOKIE_IGNORED,
+    _LOGIN_WITHOUT_REALM,
+    _DIRECTORY_READ_ONLY,
 )

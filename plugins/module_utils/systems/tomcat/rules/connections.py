@@ -53,6 +53,23 @@ def _check_routes(facts: TomcatFacts) -> Iterator[Outcome]:
             yield report(tomcat.member, text, tomcat.files["locations"]["Engine"], name)
 
 
+# These two need no part: the ends of a connection are known from rendered files, and also in a drill.
+_ROUTE_MISMATCH: TomcatRule = Rule(
+    "route-mismatch",
+    "high",
+    "service",
+    needs=[],
+    check=_check_routes,
+    title="A jvmRoute is missing, doubled, or not that of its worker",
+    consequence="Requests jump between Tomcats, and users lose their logins",
+    remedy="Give each Tomcat its own jvmRoute, equal to the name or route of its worker",
+    source=WORKERS_REFERENCE,
+    refusal="always",
+    # Users get answers, and an application may need no session.
+    may_stop_clients=False,
+)
+
+
 def _check_ajp_settings(facts: TomcatFacts) -> Iterator[Finding]:
     for balancer, name, target, tomcat in list_connections(facts):
         if tomcat.files["secret"] not in ("", target["secret"]):
@@ -73,6 +90,20 @@ def _check_ajp_settings(facts: TomcatFacts) -> Iterator[Finding]:
             yield replace(report(balancer.member, text, location, f"{name}.max_packet_size"), values=values)
 
 
+_AJP_MISMATCH: TomcatRule = Rule(
+    "ajp-mismatch",
+    "high",
+    "service",
+    needs=[],
+    check=_check_ajp_settings,
+    title="A worker and its Tomcat differ in secret or packet size",
+    consequence="The users of that Tomcat get errors, and mod_jk does not fail over",
+    remedy="Write the same value on both sides",
+    source=WORKERS_REFERENCE,
+    refusal="always",
+)
+
+
 def _check_request_attributes(facts: TomcatFacts) -> Iterator[Outcome]:
     for balancer, _name, _target, tomcat in list_connections(facts):
         attributes = balancer.files["request_attributes"]
@@ -83,6 +114,19 @@ def _check_request_attributes(facts: TomcatFacts) -> Iterator[Outcome]:
         for name in list_refused_attributes(pattern, attributes):
             text = f"{tomcat.locate('Connector')} does not allow the attribute {name}, so users get 403"
             yield report(balancer.member, text, attributes[name], name)
+
+
+_REQUEST_ATTRIBUTE_REFUSED: TomcatRule = Rule(
+    "request-attribute-refused",
+    "high",
+    "service",
+    needs=["files"],
+    check=_check_request_attributes,
+    title="Tomcat does not allow a JkEnvVar",
+    consequence="Each request with that attribute gets 403",
+    remedy="Add it to allowedRequestAttributesPattern (tomcat_ajp_options)",
+    source="Tomcat, The AJP Connector",
+)
 
 
 def _is_simple_pattern(pattern: str) -> bool:
@@ -103,6 +147,19 @@ def _check_missing_workers(facts: TomcatFacts) -> Iterator[Outcome]:
                 yield endanger(report(balancer.member, text, balancer.files["workers_file"], tomcat.files["route"]), ())
 
 
+_TOMCAT_WITHOUT_WORKER: TomcatRule = Rule(
+    "tomcat-without-worker",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_missing_workers,
+    title="A balancer does not know a Tomcat",
+    consequence="That Tomcat is idle, and takes no users over",
+    remedy="Add a worker for it to balance_workers",
+    source=WORKERS_REFERENCE,
+)
+
+
 def _check_direct_mounts(facts: TomcatFacts) -> Iterator[Finding]:
     hosts = {(entry.balancer.member.host, entry.name): entry.tomcat.member.host for entry in list_connections(facts)}
     for balancer in list_balancers(facts):
@@ -115,6 +172,19 @@ def _check_direct_mounts(facts: TomcatFacts) -> Iterator[Finding]:
                     text = f"{mount['pattern']} goes only to worker {name}"
                     finding = report(balancer.member, text, mount["location"], name)
                     yield endanger(finding, [hosts.get((balancer.member.host, name), "")])
+
+
+_MOUNT_WITHOUT_FAILOVER: TomcatRule = Rule(
+    "mount-without-failover",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_direct_mounts,
+    title="A mount names one Tomcat, and not its balancer",
+    consequence="Its pages end with that Tomcat",
+    remedy="Mount the balancer",
+    source=WORKERS_REFERENCE,
+)
 
 
 def _group_by_pool(facts: TomcatFacts) -> dict[tuple[str, str], list[Connection]]:
@@ -138,6 +208,19 @@ def _check_applications(facts: TomcatFacts) -> Iterator[Finding]:
                 if path not in tomcat.files["applications"]:
                     text = f"it lacks {path}/, which {host} sends to it"
                     yield report(tomcat.member, text, tomcat.files["locations"]["Engine"], path or "/")
+
+
+_APPLICATION_MISSING: TomcatRule = Rule(
+    "application-missing",
+    "high",
+    "service",
+    needs=["files"],
+    check=_check_applications,
+    title="A Tomcat lacks an application that it gets users for",
+    consequence="These users get 404",
+    remedy="Deploy it on all Tomcats of the balancer",
+    source=CLUSTER_HOW_TO,
+)
 
 
 def is_mounted(balancer: BalancerFacts, path: str) -> bool:
@@ -173,6 +256,19 @@ def _check_mounted(facts: TomcatFacts) -> Iterator[Outcome]:
             yield finding
 
 
+_APPLICATION_NOT_MOUNTED: TomcatRule = Rule(
+    "application-not-mounted",
+    "medium",
+    "service",
+    needs=["files"],
+    check=_check_mounted,
+    title="No site sends requests to an application",
+    consequence="Users cannot reach it through Apache",
+    remedy="Add a JkMount for it",
+    source="Tomcat Connectors, Apache HTTP Server reference",
+)
+
+
 def _check_stickiness(facts: TomcatFacts) -> Iterator[Finding]:
     for (_host, pool), connections in _group_by_pool(facts).items():
         balancer = connections[0].balancer
@@ -188,6 +284,22 @@ def _check_stickiness(facts: TomcatFacts) -> Iterator[Finding]:
             yield report(balancer.member, text, location)
 
 
+_NOT_STICKY: TomcatRule = Rule(
+    "not-sticky",
+    "high",
+    "service",
+    needs=["files"],
+    check=_check_stickiness,
+    title="Sessions are neither sticky nor copied in time",
+    consequence="A click reaches a Tomcat that lacks the last one",
+    remedy=f"Remove sticky_session=false, or copy the sessions before the answer. {COPY_IN_TIME.text}",
+    advises=[COPY_IN_TIME],
+    source=WORKERS_REFERENCE,
+    # Users get answers, and an application may need no session.
+    may_stop_clients=False,
+)
+
+
 def _check_reply_timeouts(facts: TomcatFacts) -> Iterator[Finding]:
     hosts = list_hosts(facts, "tomcat")
     for balancer, name, _target, tomcat in list_connections(facts):
@@ -197,11 +309,37 @@ def _check_reply_timeouts(facts: TomcatFacts) -> Iterator[Finding]:
             yield endanger(report(balancer.member, text, balancer.locate(name, "reply_timeout")), hosts)
 
 
+_REPLY_TIMEOUT_TOO_SHORT: TomcatRule = Rule(
+    "reply-timeout-too-short",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_reply_timeouts,
+    title="mod_jk gives up while a Tomcat waits for a peer",
+    consequence="While one Tomcat hangs, the users of the others lose their sessions",
+    remedy=f"Raise it to {_SHORTEST_REPLY_TIMEOUT_MS} or more, or remove it. If you meant seconds, add 000",
+    source=TIMEOUTS_HOW_TO,
+)
+
+
 def _check_open_ajp(facts: TomcatFacts) -> Iterator[Finding]:
     for member, files in list_tomcats(facts.members):
         if not files["secret"] and not is_loopback(files["ajp_address"]):
             text = "without a secret, every host that reaches the AJP port can send requests as a balancer"
             yield report(member, text, files["locations"]["Connector"], f"tcp/{files['port']}")
+
+
+_AJP_WITHOUT_SECRET: TomcatRule = Rule(
+    "ajp-without-secret",
+    "high",
+    "access",
+    needs=["files"],
+    check=_check_open_ajp,
+    title="AJP is open without a secret",
+    consequence="Whoever reaches the port can pose as a balancer",
+    remedy="Set secret in the connector and in its workers",
+    source="Tomcat, The AJP Connector",
+)
 
 
 def _check_idle_timeouts(facts: TomcatFacts) -> Iterator[Finding]:
@@ -216,136 +354,31 @@ def _check_idle_timeouts(facts: TomcatFacts) -> Iterator[Finding]:
             yield report(balancer.member, text, balancer.locate(name, "connection_pool_timeout"), name)
 
 
+_IDLE_TIMEOUTS_DIFFER: TomcatRule = Rule(
+    "idle-timeouts-differ",
+    "medium",
+    "service",
+    needs=["files"],
+    check=_check_idle_timeouts,
+    title="Tomcat and mod_jk close idle connections at other times",
+    consequence="Requests fail or wait after quiet hours",
+    remedy="Give connection_pool_timeout (s) and connectionTimeout (ms) the same time",
+    source=TIMEOUTS_HOW_TO,
+    # Only single requests fail.
+    may_stop_clients=False,
+)
+
+
 RULES: Sequence[TomcatRule] = (
-    # These two need no part: the ends of a connection are known from rendered files, and also in a drill.
-    Rule(
-        "route-mismatch",
-        "high",
-        "service",
-        needs=[],
-        check=_check_routes,
-        title="A jvmRoute is missing, doubled, or not that of its worker",
-        consequence="Requests jump between Tomcats, and users lose their logins",
-        remedy="Give each Tomcat its own jvmRoute, equal to the name or route of its worker",
-        source=WORKERS_REFERENCE,
-        refusal="always",
-        # Users get answers, and an application may need no session.
-        may_stop_clients=False,
-    ),
-    Rule(
-        "ajp-mismatch",
-        "high",
-        "service",
-        needs=[],
-        check=_check_ajp_settings,
-        title="A worker and its Tomcat differ in secret or packet size",
-        consequence="The users of that Tomcat get errors, and mod_jk does not fail over",
-        remedy="Write the same value on both sides",
-        source=WORKERS_REFERENCE,
-        refusal="always",
-    ),
-    Rule(
-        "request-attribute-refused",
-        "high",
-        "service",
-        needs=["files"],
-        check=_check_request_attributes,
-        title="Tomcat does not allow a JkEnvVar",
-        consequence="Each request with that attribute gets 403",
-        remedy="Add it to allowedRequestAttributesPattern (tomcat_ajp_options)",
-        source="Tomcat, The AJP Connector",
-    ),
-    Rule(
-        "tomcat-without-worker",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_missing_workers,
-        title="A balancer does not know a Tomcat",
-        consequence="That Tomcat is idle, and takes no users over",
-        remedy="Add a worker for it to balance_workers",
-        source=WORKERS_REFERENCE,
-    ),
-    Rule(
-        "mount-without-failover",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_direct_mounts,
-        title="A mount names one Tomcat, and not its balancer",
-        consequence="Its pages end with that Tomcat",
-        remedy="Mount the balancer",
-        source=WORKERS_REFERENCE,
-    ),
-    Rule(
-        "application-missing",
-        "high",
-        "service",
-        needs=["files"],
-        check=_check_applications,
-        title="A Tomcat lacks an application that it gets users for",
-        consequence="These users get 404",
-        remedy="Deploy it on all Tomcats of the balancer",
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "application-not-mounted",
-        "medium",
-        "service",
-        needs=["files"],
-        check=_check_mounted,
-        title="No site sends requests to an application",
-        consequence="Users cannot reach it through Apache",
-        remedy="Add a JkMount for it",
-        source="Tomcat Connectors, Apache HTTP Server reference",
-    ),
-    Rule(
-        "not-sticky",
-        "high",
-        "service",
-        needs=["files"],
-        check=_check_stickiness,
-        title="Sessions are neither sticky nor copied in time",
-        consequence="A click reaches a Tomcat that lacks the last one",
-        remedy=f"Remove sticky_session=false, or copy the sessions before the answer. {COPY_IN_TIME.text}",
-        advises=[COPY_IN_TIME],
-        source=WORKERS_REFERENCE,
-        # Users get answers, and an application may need no session.
-        may_stop_clients=False,
-    ),
-    Rule(
-        "reply-timeout-too-short",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_reply_timeouts,
-        title="mod_jk gives up while a Tomcat waits for a peer",
-        consequence="While one Tomcat hangs, the users of the others lose their sessions",
-        remedy=f"Raise it to {_SHORTEST_REPLY_TIMEOUT_MS} or more, or remove it. If you meant seconds, add 000",
-        source=TIMEOUTS_HOW_TO,
-    ),
-    Rule(
-        "ajp-without-secret",
-        "high",
-        "access",
-        needs=["files"],
-        check=_check_open_ajp,
-        title="AJP is open without a secret",
-        consequence="Whoever reaches the port can pose as a balancer",
-        remedy="Set secret in the connector and in its workers",
-        source="Tomcat, The AJP Connector",
-    ),
-    Rule(
-        "idle-timeouts-differ",
-        "medium",
-        "service",
-        needs=["files"],
-        check=_check_idle_timeouts,
-        title="Tomcat and mod_jk close idle connections at other times",
-        consequence="Requests fail or wait after quiet hours",
-        remedy="Give connection_pool_timeout (s) and connectionTimeout (ms) the same time",
-        source=TIMEOUTS_HOW_TO,
-        # Only single requests fail.
-        may_stop_clients=False,
-    ),
+    _ROUTE_MISMATCH,
+    _AJP_MISMATCH,
+    _REQUEST_ATTRIBUTE_REFUSED,
+    _TOMCAT_WITHOUT_WORKER,
+    _MOUNT_WITHOUT_FAILOVER,
+    _APPLICATION_MISSING,
+    _APPLICATION_NOT_MOUNTED,
+    _NOT_STICKY,
+    _REPLY_TIMEOUT_TOO_SHORT,
+    _AJP_WITHOUT_SECRET,
+    _IDLE_TIMEOUTS_DIFFER,
 )

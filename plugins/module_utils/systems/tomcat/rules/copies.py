@@ -84,6 +84,20 @@ def _check_sessions(facts: TomcatFacts) -> Iterator[Outcome]:
             yield from _check_comparison(member, instance)
 
 
+SESSIONS_NOT_COPIED: TomcatRule = Rule(
+    "sessions-not-copied",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_sessions,
+    title="A Tomcat lacks sessions that a peer has",
+    consequence="Their users are logged out when that peer stops",
+    remedy="Correct the error in its log, and restart it with steadfast.ha.tomcat_restart. Or wait until they end",
+    source=_COMPARISON,
+    is_transient=True,
+)
+
+
 def _check_comparison(member: TomcatMember, instance: InstanceState) -> Iterator[Outcome]:
     """A comparison that fails may hide a loss. A Tomcat that has none is judged by its log, as at the gate."""
     question = "whether it has the sessions of its peers"
@@ -106,18 +120,6 @@ def _check_attributes(facts: TomcatFacts) -> Iterator[Finding]:
     return _list_findings(facts, ["differs", "broken"])
 
 
-SESSIONS_NOT_COPIED: TomcatRule = Rule(
-    "sessions-not-copied",
-    "high",
-    "failover",
-    needs=["runtime"],
-    check=_check_sessions,
-    title="A Tomcat lacks sessions that a peer has",
-    consequence="Their users are logged out when that peer stops",
-    remedy="Correct the error in its log, and restart it with steadfast.ha.tomcat_restart. Or wait until they end",
-    source=_COMPARISON,
-    is_transient=True,
-)
 ATTRIBUTES_NOT_COPIED: TomcatRule = Rule(
     "session-attributes-not-copied",
     "high",
@@ -131,18 +133,22 @@ ATTRIBUTES_NOT_COPIED: TomcatRule = Rule(
     source=_COMPARISON,
     is_transient=True,
 )
+
+
+_REPLICATION_ERRORS: TomcatRule = Rule(
+    "replication-errors",
+    "high",
+    "data",
+    needs=["runtime"],
+    check=None,
+    title="A Tomcat has logged errors of session replication",
+    consequence="Sessions or their changes have not reached a peer",
+    remedy="Make each attribute of a session serializable, and readable for all versions of the application",
+    source=CLUSTER_HOW_TO,
+)
+
 RULES: Sequence[TomcatRule] = (
     SESSIONS_NOT_COPIED,
     ATTRIBUTES_NOT_COPIED,
-    Rule(
-        "replication-errors",
-        "high",
-        "data",
-        needs=["runtime"],
-        check=None,
-        title="A Tomcat has logged errors of session replication",
-        consequence="Sessions or their changes have not reached a peer",
-        remedy="Make each attribute of a session serializable, and readable for all versions of the application",
-        source=CLUSTER_HOW_TO,
-    ),
+    _REPLICATION_ERRORS,
 )

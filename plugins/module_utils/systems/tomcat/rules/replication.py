@@ -46,6 +46,20 @@ def _check_send_options(facts: TomcatFacts) -> Iterator[Finding]:
             yield report(tomcat.member, "users get a page before the peers have its changes", cluster["location"])
 
 
+_ASYNCHRONOUS_REPLICATION: TomcatRule = Rule(
+    "asynchronous-replication",
+    "medium",
+    "data",
+    needs=["files"],
+    check=_check_send_options,
+    title="Sessions are copied after the answer",
+    consequence="A crash loses the last click of each user",
+    remedy=COPY_IN_TIME.text,
+    advises=[COPY_IN_TIME],
+    source=CLUSTER_HOW_TO,
+)
+
+
 def _lacks_valve(tomcat: Tomcat, class_name: str) -> bool:
     """Tomcat adds its two valves only to a cluster that has none."""
     has_valves = any(element["tag"] == "Valve" and element["is_in_cluster"] for element in tomcat.files["elements"])
@@ -61,6 +75,19 @@ def _check_session_losses(facts: TomcatFacts) -> Iterator[Outcome]:
             if not entry["page"]:
                 reason = f"{entry['location']}: whether a request for {entry['pattern']} changes a session"
                 yield NotChecked(reason, tomcat.member.label)
+
+
+_REPLICATION_LOSES_SESSIONS: TomcatRule = Rule(
+    "replication-loses-sessions",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_session_losses,
+    title="A setting of the cluster loses sessions",
+    consequence="Users lose their sessions at a restart or a failover",
+    remedy="Keep the ReplicationValve, with a filter for static files only, and the defaults of the DeltaManager",
+    source=CLUSTER_HOW_TO,
+)
 
 
 def _list_session_losses(tomcat: Tomcat) -> Iterator[tuple[str, str, str, str]]:
@@ -93,6 +120,19 @@ def _check_route_binder(facts: TomcatFacts) -> Iterator[Finding]:
             yield report(tomcat.member, text, tomcat.files["locations"]["Cluster"])
 
 
+_NO_ROUTE_BINDER: TomcatRule = Rule(
+    "no-route-binder",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=_check_route_binder,
+    title="The cluster has no JvmRouteBinderValve",
+    consequence="After a failover the cookie still names the lost Tomcat",
+    remedy="Add that valve to <Cluster>",
+    source=CLUSTER_HOW_TO,
+)
+
+
 def _check_ping(facts: TomcatFacts) -> Iterator[Finding]:
     for tomcat in list_tomcats(facts.members):
         if tomcat.find_elements("TcpPingInterceptor"):
@@ -105,11 +145,37 @@ def _check_ping(facts: TomcatFacts) -> Iterator[Finding]:
             yield replace(finding, level="advice") if tomcat.files["static_members"] is None else finding
 
 
+_NO_PING_INTERCEPTOR: TomcatRule = Rule(
+    "no-ping-interceptor",
+    "medium",
+    "upkeep",
+    needs=["files"],
+    check=_check_ping,
+    title="The cluster has no TcpPingInterceptor",
+    consequence="A restarted peer may not get sessions again",
+    remedy="Add it, or a restarted peer may not get sessions again",
+    source="Tomcat, The Channel Interceptor object",
+)
+
+
 def _check_distributable(facts: TomcatFacts) -> Iterator[Finding]:
     for tomcat in _list_replicating(facts):
         for path, descriptor in tomcat.files["applications"].items():
             if descriptor:
                 yield report(tomcat.member, f"{path}/ has no <distributable/>", descriptor, path or "/")
+
+
+_NOT_DISTRIBUTABLE: TomcatRule = Rule(
+    "not-distributable",
+    "high",
+    "data",
+    needs=["files"],
+    check=_check_distributable,
+    title="An application has no <distributable/>",
+    consequence="Its sessions are not copied, and end with their Tomcat",
+    remedy="Add <distributable/> to its web.xml, or its sessions end with their Tomcat",
+    source=CLUSTER_HOW_TO,
+)
 
 
 def _check_session_filters(facts: TomcatFacts) -> Iterator[Finding]:
@@ -119,11 +185,38 @@ def _check_session_filters(facts: TomcatFacts) -> Iterator[Finding]:
             yield report(tomcat.member, text, tomcat.files["locations"]["Cluster"], setting.partition("=")[0])
 
 
+_SESSION_ATTRIBUTES_FILTERED: TomcatRule = Rule(
+    "session-attributes-filtered",
+    "medium",
+    "data",
+    needs=["files"],
+    check=_check_session_filters,
+    title="Only some attributes of a session are copied",
+    consequence="A failover loses the others",
+    remedy="Remove the filter, unless the application can do without them",
+    source="Tomcat, The ClusterManager object",
+)
+
+
 def _check_any_replication(facts: TomcatFacts) -> Iterator[Finding]:
     tomcats = list_tomcats(facts.members)
     if not any(tomcat.files["replication"] for tomcat in tomcats):
         for tomcat in tomcats:
             yield report(tomcat.member, "there is no <Cluster>", tomcat.files["locations"]["Engine"])
+
+
+_NO_REPLICATION: TomcatRule = Rule(
+    "no-replication",
+    "medium",
+    "data",
+    needs=["files"],
+    check=_check_any_replication,
+    title="Sessions are not replicated by Tomcat",
+    consequence="Users of a lost Tomcat log in again, unless the application stores its sessions elsewhere",
+    remedy=_ADD_CLUSTER.text,
+    advises=[_ADD_CLUSTER],
+    source=CLUSTER_HOW_TO,
+)
 
 
 def _describe_replication(tomcat: Tomcat) -> str:
@@ -148,6 +241,19 @@ def _check_same_replication(facts: TomcatFacts) -> Iterator[Finding]:
             yield Finding("", "these Tomcats cannot share sessions", values=values, critical_hosts=hosts)
 
 
+_REPLICATION_DIFFERS: TomcatRule = Rule(
+    "replication-differs",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_same_replication,
+    title="The Tomcats do not form one cluster",
+    consequence="Sessions do not reach the Tomcat that takes over",
+    remedy="Give all the same <Cluster>: set its variables for the whole group",
+    source=CLUSTER_HOW_TO,
+)
+
+
 def _check_same_applications(facts: TomcatFacts) -> Iterator[Finding]:
     clusters: dict[str, list[Value]] = {}
     for tomcat in _list_replicating(facts):
@@ -159,6 +265,19 @@ def _check_same_applications(facts: TomcatFacts) -> Iterator[Finding]:
     for values in clusters.values():
         if len({value["value"] for value in values}) > 1:
             yield Finding("", "the Tomcats have different applications", values=values)
+
+
+_APPLICATIONS_DIFFER: TomcatRule = Rule(
+    "applications-differ",
+    "medium",
+    "data",
+    needs=["files"],
+    check=_check_same_applications,
+    title="The Tomcats of a cluster have different applications",
+    consequence="A Tomcat that starts may get no sessions of an application",
+    remedy="Deploy each on all. One that starts asks only one peer, and gets no sessions of what this peer lacks",
+    source=CLUSTER_HOW_TO,
+)
 
 
 def _is_entry_of(entry: StaticMember, peer: Tomcat) -> bool:
@@ -177,6 +296,19 @@ def _check_static_members(facts: TomcatFacts) -> Iterator[Outcome]:
             for peer in group:
                 if peer is not tomcat and peer.files["receiver_port"]:
                     yield from _check_entries(tomcat, entries, peer)
+
+
+_STATIC_MEMBER_MISSING: TomcatRule = Rule(
+    "static-member-missing",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_static_members,
+    title="A static membership lacks a peer",
+    consequence="That peer gets no sessions from here",
+    remedy="Add a <Member> for it",
+    source=CLUSTER_HOW_TO,
+)
 
 
 def _check_entries(tomcat: Tomcat, entries: Sequence[StaticMember], peer: Tomcat) -> Iterator[Outcome]:
@@ -211,11 +343,37 @@ def _check_receivers(facts: TomcatFacts) -> Iterator[Finding]:
                 yield endanger(report(tomcat.member, text, tomcat.files["locations"]["Receiver"]), hosts)
 
 
+_RECEIVER_ON_LOOPBACK: TomcatRule = Rule(
+    "receiver-on-loopback",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_receivers,
+    title="A Tomcat receives sessions at a loopback address",
+    consequence="No session of another host arrives",
+    remedy="Write an address that they reach in <Receiver> (tomcat_cluster_address)",
+    source=CLUSTER_HOW_TO,
+)
+
+
 def _check_receiver_names(facts: TomcatFacts) -> Iterator[Finding]:
     for tomcat in _list_with_remote_peers(facts):
         if not tomcat.files["receiver_host"]:
             text = "sessions are received at the address of the host's name, which is often 127.0.1.1"
             yield report(tomcat.member, text, tomcat.files["locations"]["Receiver"])
+
+
+_RECEIVER_WITHOUT_ADDRESS: TomcatRule = Rule(
+    "receiver-without-address",
+    "medium",
+    "upkeep",
+    needs=["files"],
+    check=_check_receiver_names,
+    title="Java chooses the address for sessions",
+    consequence="A change of /etc/hosts can end the replication at the next start",
+    remedy="Write an address in <Receiver>",
+    source=CLUSTER_HOW_TO,
+)
 
 
 def _list_groups(tomcat: Tomcat) -> list[str]:
@@ -231,11 +389,37 @@ def _check_shared_groups(facts: TomcatFacts) -> Iterator[Finding]:
             yield report(tomcat.member, f"{users[group]} also uses {group}", tomcat.files["locations"]["Membership"])
 
 
+_SHARED_MULTICAST_GROUP: TomcatRule = Rule(
+    "shared-multicast-group",
+    "high",
+    "data",
+    needs=["files"],
+    check=_check_shared_groups,
+    title="Another cluster has the same multicast group",
+    consequence="Both clusters become one",
+    remedy="Give each cluster its own address or port in <Membership>",
+    source=CLUSTER_HOW_TO,
+)
+
+
 def _check_default_group(facts: TomcatFacts) -> Iterator[Finding]:
     for tomcat in list_tomcats(facts.members):
         if _DEFAULT_GROUP in tomcat.files["multicast_groups"]:
             text = f"each Tomcat of this network with the default group {_DEFAULT_GROUP} joins this cluster"
             yield report(tomcat.member, text, tomcat.files["locations"]["Membership"])
+
+
+_DEFAULT_MULTICAST_GROUP: TomcatRule = Rule(
+    "default-multicast-group",
+    "medium",
+    "data",
+    needs=["files"],
+    check=_check_default_group,
+    title="The cluster uses the default multicast group",
+    consequence="Any Tomcat for tests in this network joins it, and gets its sessions",
+    remedy="Choose another address or port in <Membership> (tomcat_membership_options)",
+    source=CLUSTER_HOW_TO,
+)
 
 
 def _check_farm_watchers(facts: TomcatFacts) -> Iterator[Finding]:
@@ -249,172 +433,33 @@ def _check_farm_watchers(facts: TomcatFacts) -> Iterator[Finding]:
         yield report(tomcat.member, f"{watchers[0][0].id} watches for archives too", location)
 
 
+_SEVERAL_FARM_WATCHERS: TomcatRule = Rule(
+    "several-farm-watchers",
+    "medium",
+    "upkeep",
+    needs=["files"],
+    check=_check_farm_watchers,
+    title="More than one FarmWarDeployer watches for archives",
+    consequence="Each deploys and undeploys for all",
+    remedy="Set watchEnabled (tomcat_farm) for one host only",
+    source="Tomcat, The Cluster Deployer object",
+)
+
+
 RULES: Sequence[TomcatRule] = (
-    Rule(
-        "not-distributable",
-        "high",
-        "data",
-        needs=["files"],
-        check=_check_distributable,
-        title="An application has no <distributable/>",
-        consequence="Its sessions are not copied, and end with their Tomcat",
-        remedy="Add <distributable/> to its web.xml, or its sessions end with their Tomcat",
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "no-replication",
-        "medium",
-        "data",
-        needs=["files"],
-        check=_check_any_replication,
-        title="Sessions are not replicated by Tomcat",
-        consequence="Users of a lost Tomcat log in again, unless the application stores its sessions elsewhere",
-        remedy=_ADD_CLUSTER.text,
-        advises=[_ADD_CLUSTER],
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "replication-differs",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_same_replication,
-        title="The Tomcats do not form one cluster",
-        consequence="Sessions do not reach the Tomcat that takes over",
-        remedy="Give all the same <Cluster>: set its variables for the whole group",
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "static-member-missing",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_static_members,
-        title="A static membership lacks a peer",
-        consequence="That peer gets no sessions from here",
-        remedy="Add a <Member> for it",
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "receiver-on-loopback",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_receivers,
-        title="A Tomcat receives sessions at a loopback address",
-        consequence="No session of another host arrives",
-        remedy="Write an address that they reach in <Receiver> (tomcat_cluster_address)",
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "receiver-without-address",
-        "medium",
-        "upkeep",
-        needs=["files"],
-        check=_check_receiver_names,
-        title="Java chooses the address for sessions",
-        consequence="A change of /etc/hosts can end the replication at the next start",
-        remedy="Write an address in <Receiver>",
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "replication-loses-sessions",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_session_losses,
-        title="A setting of the cluster loses sessions",
-        consequence="Users lose their sessions at a restart or a failover",
-        remedy="Keep the ReplicationValve, with a filter for static files only, and the defaults of the DeltaManager",
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "asynchronous-replication",
-        "medium",
-        "data",
-        needs=["files"],
-        check=_check_send_options,
-        title="Sessions are copied after the answer",
-        consequence="A crash loses the last click of each user",
-        remedy=COPY_IN_TIME.text,
-        advises=[COPY_IN_TIME],
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "session-attributes-filtered",
-        "medium",
-        "data",
-        needs=["files"],
-        check=_check_session_filters,
-        title="Only some attributes of a session are copied",
-        consequence="A failover loses the others",
-        remedy="Remove the filter, unless the application can do without them",
-        source="Tomcat, The ClusterManager object",
-    ),
-    Rule(
-        "applications-differ",
-        "medium",
-        "data",
-        needs=["files"],
-        check=_check_same_applications,
-        title="The Tomcats of a cluster have different applications",
-        consequence="A Tomcat that starts may get no sessions of an application",
-        remedy="Deploy each on all. One that starts asks only one peer, and gets no sessions of what this peer lacks",
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "shared-multicast-group",
-        "high",
-        "data",
-        needs=["files"],
-        check=_check_shared_groups,
-        title="Another cluster has the same multicast group",
-        consequence="Both clusters become one",
-        remedy="Give each cluster its own address or port in <Membership>",
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "default-multicast-group",
-        "medium",
-        "data",
-        needs=["files"],
-        check=_check_default_group,
-        title="The cluster uses the default multicast group",
-        consequence="Any Tomcat for tests in this network joins it, and gets its sessions",
-        remedy="Choose another address or port in <Membership> (tomcat_membership_options)",
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "no-route-binder",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=_check_route_binder,
-        title="The cluster has no JvmRouteBinderValve",
-        consequence="After a failover the cookie still names the lost Tomcat",
-        remedy="Add that valve to <Cluster>",
-        source=CLUSTER_HOW_TO,
-    ),
-    Rule(
-        "no-ping-interceptor",
-        "medium",
-        "upkeep",
-        needs=["files"],
-        check=_check_ping,
-        title="The cluster has no TcpPingInterceptor",
-        consequence="A restarted peer may not get sessions again",
-        remedy="Add it, or a restarted peer may not get sessions again",
-        source="Tomcat, The Channel Interceptor object",
-    ),
-    Rule(
-        "several-farm-watchers",
-        "medium",
-        "upkeep",
-        needs=["files"],
-        check=_check_farm_watchers,
-        title="More than one FarmWarDeployer watches for archives",
-        consequence="Each deploys and undeploys for all",
-        remedy="Set watchEnabled (tomcat_farm) for one host only",
-        source="Tomcat, The Cluster Deployer object",
-    ),
+    _NOT_DISTRIBUTABLE,
+    _NO_REPLICATION,
+    _REPLICATION_DIFFERS,
+    _STATIC_MEMBER_MISSING,
+    _RECEIVER_ON_LOOPBACK,
+    _RECEIVER_WITHOUT_ADDRESS,
+    _REPLICATION_LOSES_SESSIONS,
+    _ASYNCHRONOUS_REPLICATION,
+    _SESSION_ATTRIBUTES_FILTERED,
+    _APPLICATIONS_DIFFER,
+    _SHARED_MULTICAST_GROUP,
+    _DEFAULT_MULTICAST_GROUP,
+    _NO_ROUTE_BINDER,
+    _NO_PING_INTERCEPTOR,
+    _SEVERAL_FARM_WATCHERS,
 )

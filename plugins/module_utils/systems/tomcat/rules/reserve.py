@@ -51,10 +51,36 @@ def _check_one_tomcat(facts: TomcatFacts) -> Iterator[Finding]:
             yield Finding(hosts[0], f"only this host has {path}/", subject=path or "/", critical_hosts=hosts)
 
 
+_ONE_TOMCAT: TomcatRule = Rule(
+    "one-tomcat",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=_check_one_tomcat,
+    title="Only one host has an application",
+    consequence="If that host fails, its users are not served",
+    remedy="Deploy it on a second host, or its users are not served if this one fails",
+    source="the configuration of the members",
+)
+
+
 def _check_one_balancer(facts: TomcatFacts) -> Iterator[Finding]:
     hosts = list_hosts(facts, "mod_jk")
     if _is_complete(facts) and len(hosts) == 1:
         yield Finding(hosts[0], "Apache runs on this host only", critical_hosts=hosts)
+
+
+_ONE_BALANCER: TomcatRule = Rule(
+    "one-balancer",
+    "medium",
+    "failover",
+    needs=["files"],
+    check=_check_one_balancer,
+    title="There is only one balancer",
+    consequence="If that host fails, clients are not served",
+    remedy="Add a second balancer, or clients are not served if this one fails",
+    source="the configuration of the members",
+)
 
 
 def _list_vips_by_balancer(facts: TomcatFacts) -> dict[str, list[str]]:
@@ -72,6 +98,19 @@ def _check_vips(facts: TomcatFacts) -> Iterator[Finding]:
     vips = _list_vips_by_balancer(facts)
     if len(vips) > 1 and not any(vips.values()):
         yield Finding("", f"no VIP was found on {', '.join(vips)}", critical_hosts=list(vips))
+
+
+_BALANCERS_WITHOUT_VIP: TomcatRule = Rule(
+    "balancers-without-vip",
+    "medium",
+    "failover",
+    needs=["runtime"],
+    check=_check_vips,
+    title="The balancers share no VIP",
+    consequence="The clients of a lost balancer are not served, unless DNS or a device in front sends them on",
+    remedy="Let keepalived or heartbeat move an address between them, unless a device in front sends clients on",
+    source="ip-address(8)",
+)
 
 
 def _list_absent_tomcat_hosts(facts: TomcatFacts) -> set[str]:
@@ -133,6 +172,20 @@ def _check_spare_tomcats(facts: TomcatFacts) -> Iterator[Finding]:
                 yield Finding("", text, subject=path or "/", is_intended=is_intended, critical_hosts=able)
 
 
+_NO_SPARE_TOMCAT: TomcatRule = Rule(
+    "no-spare-tomcat",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_spare_tomcats,
+    title="Only one host can serve an application now",
+    consequence="Its loss ends the service",
+    remedy="Bring another Tomcat back",
+    source=_MEMBERS,
+    is_transient=True,
+)
+
+
 def _check_spare_balancers(facts: TomcatFacts) -> Iterator[Finding]:
     balancers = [member for member in facts.members if member.program == "mod_jk"]
     able = [member.host for member in balancers if member.is_serving]
@@ -143,6 +196,20 @@ def _check_spare_balancers(facts: TomcatFacts) -> Iterator[Finding]:
         yield Finding("", f"no balancer can take over if {able[0]} fails", is_intended=is_intended, critical_hosts=able)
 
 
+_NO_SPARE_BALANCER: TomcatRule = Rule(
+    "no-spare-balancer",
+    "high",
+    "failover",
+    needs=["runtime"],
+    check=_check_spare_balancers,
+    title="Only one balancer serves now",
+    consequence="Its loss ends the service",
+    remedy="Bring another balancer back",
+    source=_MEMBERS,
+    is_transient=True,
+)
+
+
 def _check_served_paths(facts: TomcatFacts) -> Iterator[Finding]:
     instances = [runtime.instance for runtime in facts.runtimes.values() if runtime.instance]
     paths = {path for instance in instances for path in instance["paths"]}
@@ -150,10 +217,38 @@ def _check_served_paths(facts: TomcatFacts) -> Iterator[Finding]:
         yield Finding("", f"no Tomcat serves {path}/", subject=path or "/")
 
 
+_NO_TOMCAT_SERVES: TomcatRule = Rule(
+    "no-tomcat-serves",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_served_paths,
+    title="No Tomcat serves an application",
+    consequence="Its users get errors",
+    remedy="Start one",
+    source=_MEMBERS,
+    is_transient=True,
+)
+
+
 def _check_running_balancers(facts: TomcatFacts) -> Iterator[Finding]:
     balancers = [member for member in facts.members if member.program == "mod_jk"]
     if balancers and not any(member.is_serving for member in balancers):
         yield Finding("", "no balancer runs")
+
+
+_NO_BALANCER_SERVES: TomcatRule = Rule(
+    "no-balancer-serves",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_running_balancers,
+    title="No balancer serves",
+    consequence="No client is served",
+    remedy="Start Apache on one",
+    source=_MEMBERS,
+    is_transient=True,
+)
 
 
 def _check_stopped_balancers(facts: TomcatFacts) -> Iterator[Finding]:
@@ -174,6 +269,20 @@ def _check_stopped_balancers(facts: TomcatFacts) -> Iterator[Finding]:
             yield replace(report(member, text, subject=member.host), command=command, remedy=remedy)
 
 
+_CLIENTS_AT_STOPPED_BALANCER: TomcatRule = Rule(
+    "clients-at-stopped-balancer",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_stopped_balancers,
+    title="Clients are sent to a balancer that does not serve",
+    consequence="They get no answer",
+    remedy="Start its Apache, or send the clients to another balancer",
+    source=_MEMBERS,
+    is_transient=True,
+)
+
+
 def _check_activations(facts: TomcatFacts) -> Iterator[Finding]:
     drained = {
         (entry.balancer.member.host, entry.name) for entry in list_connections(facts) if entry.tomcat.member.is_drained
@@ -191,109 +300,27 @@ def _check_activations(facts: TomcatFacts) -> Iterator[Finding]:
                 yield replace(finding, is_intended=True)
 
 
+_WORKER_NOT_ACTIVE: TomcatRule = Rule(
+    "worker-not-active",
+    "medium",
+    "failover",
+    needs=["runtime"],
+    check=_check_activations,
+    title="A worker is left disabled or stopped",
+    consequence="Its Tomcat is no reserve",
+    remedy="When it is to serve again, activate it in workers.properties and in the status worker",
+    source=WORKERS_REFERENCE,
+)
+
+
 RULES: Sequence[TomcatRule] = (
-    Rule(
-        "no-tomcat-serves",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_served_paths,
-        title="No Tomcat serves an application",
-        consequence="Its users get errors",
-        remedy="Start one",
-        source=_MEMBERS,
-        is_transient=True,
-    ),
-    Rule(
-        "no-balancer-serves",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_running_balancers,
-        title="No balancer serves",
-        consequence="No client is served",
-        remedy="Start Apache on one",
-        source=_MEMBERS,
-        is_transient=True,
-    ),
-    Rule(
-        "clients-at-stopped-balancer",
-        "high",
-        "service",
-        needs=["runtime"],
-        check=_check_stopped_balancers,
-        title="Clients are sent to a balancer that does not serve",
-        consequence="They get no answer",
-        remedy="Start its Apache, or send the clients to another balancer",
-        source=_MEMBERS,
-        is_transient=True,
-    ),
-    Rule(
-        "no-spare-tomcat",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_spare_tomcats,
-        title="Only one host can serve an application now",
-        consequence="Its loss ends the service",
-        remedy="Bring another Tomcat back",
-        source=_MEMBERS,
-        is_transient=True,
-    ),
-    Rule(
-        "no-spare-balancer",
-        "high",
-        "failover",
-        needs=["runtime"],
-        check=_check_spare_balancers,
-        title="Only one balancer serves now",
-        consequence="Its loss ends the service",
-        remedy="Bring another balancer back",
-        source=_MEMBERS,
-        is_transient=True,
-    ),
-    Rule(
-        "one-tomcat",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=_check_one_tomcat,
-        title="Only one host has an application",
-        consequence="If that host fails, its users are not served",
-        remedy="Deploy it on a second host, or its users are not served if this one fails",
-        source="the configuration of the members",
-    ),
-    Rule(
-        "one-balancer",
-        "medium",
-        "failover",
-        needs=["files"],
-        check=_check_one_balancer,
-        title="There is only one balancer",
-        consequence="If that host fails, clients are not served",
-        remedy="Add a second balancer, or clients are not served if this one fails",
-        source="the configuration of the members",
-    ),
-    Rule(
-        "balancers-without-vip",
-        "medium",
-        "failover",
-        needs=["runtime"],
-        check=_check_vips,
-        title="The balancers share no VIP",
-        consequence="The clients of a lost balancer are not served, unless DNS or a device in front sends them on",
-        remedy="Let keepalived or heartbeat move an address between them, unless a device in front sends clients on",
-        source="ip-address(8)",
-    ),
-    Rule(
-        "worker-not-active",
-        "medium",
-        "failover",
-        needs=["runtime"],
-        check=_check_activations,
-        title="A worker is left disabled or stopped",
-        consequence="Its Tomcat is no reserve",
-        remedy="When it is to serve again, activate it in workers.properties and in the status worker",
-        source=WORKERS_REFERENCE,
-    ),
+    _NO_TOMCAT_SERVES,
+    _NO_BALANCER_SERVES,
+    _CLIENTS_AT_STOPPED_BALANCER,
+    _NO_SPARE_TOMCAT,
+    _NO_SPARE_BALANCER,
+    _ONE_TOMCAT,
+    _ONE_BALANCER,
+    _BALANCERS_WITHOUT_VIP,
+    _WORKER_NOT_ACTIVE,
 )

@@ -99,6 +99,20 @@ def _check_mounts(facts: TomcatFacts) -> Iterator[Finding]:
             yield report(balancer.member, error.text, error.location, error.subject)
 
 
+_MOUNT_WITHOUT_WORKER: TomcatRule = Rule(
+    "mount-without-worker",
+    "high",
+    "service",
+    needs=["files"],
+    check=_check_mounts,
+    title="A mount names a worker that is not listed",
+    consequence="Its pages answer with 500",
+    remedy="Define the worker, and add it to worker.list",
+    source=WORKERS_REFERENCE,
+    refusal="always",
+)
+
+
 def list_pools(facts: TomcatFacts) -> Iterator[tuple[Balancer, str, list[str]]]:
     """Yield each worker of the type lb that has more than one member, with those that are defined."""
     for balancer in list_balancers(facts):
@@ -123,6 +137,19 @@ def _check_probing(facts: TomcatFacts) -> Iterator[Finding]:
                 yield endanger(report(balancer.member, text, location, "socket_connect_timeout"), hosts)
 
 
+_NO_PROBING: TomcatRule = Rule(
+    "no-probing",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_probing,
+    title="mod_jk does not probe a Tomcat",
+    consequence="A dead Tomcat holds requests for minutes",
+    remedy="Set ping_mode=CP, and socket_connect_timeout to 1000 to 5000",
+    source=TIMEOUTS_HOW_TO,
+)
+
+
 def _check_slow_pages(facts: TomcatFacts) -> Iterator[Finding]:
     for balancer, pool, members in list_pools(facts):
         workers = balancer.files["workers"]
@@ -137,12 +164,40 @@ def _check_slow_pages(facts: TomcatFacts) -> Iterator[Finding]:
                 yield report(balancer.member, text, balancer.locate(pool, "max_reply_timeouts"), "max_reply_timeouts")
 
 
+_SLOW_PAGE_FAILS_OVER: TomcatRule = Rule(
+    "slow-page-fails-over",
+    "medium",
+    "service",
+    needs=["files"],
+    check=_check_slow_pages,
+    title="A slow page counts as a failed Tomcat",
+    consequence="It runs again at the other Tomcats, or puts healthy ones out",
+    remedy="Set recovery_options=3 and max_reply_timeouts=100, or remove reply_timeout",
+    source=TIMEOUTS_HOW_TO,
+    # Only single requests fail.
+    may_stop_clients=False,
+)
+
+
 def _check_forced_stickiness(facts: TomcatFacts) -> Iterator[Finding]:
     hosts = list_hosts(facts, "tomcat")
     for balancer, pool, _members in list_pools(facts):
         if balancer.files["workers"][pool]["directives"].get("sticky_session_force") == "true":
             text = f"{pool} has sticky_session_force, so the users of a Tomcat that is down or drained get 503"
             yield endanger(report(balancer.member, text, balancer.locate(pool, "sticky_session_force")), hosts)
+
+
+_FORCED_STICKINESS: TomcatRule = Rule(
+    "forced-stickiness",
+    "high",
+    "failover",
+    needs=["files"],
+    check=_check_forced_stickiness,
+    title="A session may not move to another Tomcat",
+    consequence="The users of a lost Tomcat get errors",
+    remedy="Remove sticky_session_force, unless the application needs it",
+    source=WORKERS_REFERENCE,
+)
 
 
 def _check_timeout_units(facts: TomcatFacts) -> Iterator[Finding]:
@@ -155,10 +210,36 @@ def _check_timeout_units(facts: TomcatFacts) -> Iterator[Finding]:
                     yield report(balancer.member, text, locate(worker, name), name)
 
 
+_TIMEOUT_IN_SECONDS: TomcatRule = Rule(
+    "timeout-in-seconds",
+    "medium",
+    "service",
+    needs=["files"],
+    check=_check_timeout_units,
+    title="A timeout seems to be in seconds, not in milliseconds",
+    consequence="mod_jk gives up on healthy Tomcats",
+    remedy="Correct the value",
+    source=TIMEOUTS_HOW_TO,
+)
+
+
 def _check_ignored_lines(facts: TomcatFacts) -> Iterator[Finding]:
     for balancer in list_balancers(facts):
         for remark in balancer.files["ignored_lines"]:
             yield report(balancer.member, remark["text"], remark["location"])
+
+
+_LINE_WITHOUT_EFFECT: TomcatRule = Rule(
+    "line-without-effect",
+    "advice",
+    "upkeep",
+    needs=["files"],
+    check=_check_ignored_lines,
+    title="A line of workers.properties has no effect",
+    consequence="A reader may rely on it",
+    remedy="Correct the line, or remove it",
+    source=WORKERS_REFERENCE,
+)
 
 
 def find_shadowed_sites(balancer: BalancerFacts) -> Iterator[Finding]:
@@ -195,11 +276,38 @@ def _check_shadowed_sites(facts: TomcatFacts) -> Iterator[Finding]:
             yield replace(error, host=balancer.member.host, instance=balancer.member.instance)
 
 
+_SITE_SHADOWED: TomcatRule = Rule(
+    "site-shadowed",
+    "medium",
+    "service",
+    needs=["files"],
+    check=_check_shadowed_sites,
+    title="A site gets the requests of another one",
+    consequence="Clients that ask for the later site get the earlier one",
+    remedy="Give each site its own name or port",
+    source="Apache httpd, Name-based Virtual Host Support",
+    refusal="new",
+)
+
+
 def _check_https_port(facts: TomcatFacts) -> Iterator[Finding]:
     for balancer in list_balancers(facts):
         for site in balancer.files["sites"]:
             if site["port"] == 443 and not site["is_tls"] and list_user_mounts(balancer.files, site):
                 yield report(balancer.member, "port 443 speaks plain HTTP", site["location"])
+
+
+_HTTPS_PORT_WITHOUT_TLS: TomcatRule = Rule(
+    "https-port-without-tls",
+    "medium",
+    "service",
+    needs=["files"],
+    check=_check_https_port,
+    title="A site on port 443 has no TLS",
+    consequence="Browsers cannot connect, unless a proxy in front of it ends TLS",
+    remedy="Add tls to the site",
+    source="Apache httpd, SSL/TLS How-To",
+)
 
 
 def _check_single_pages(facts: TomcatFacts) -> Iterator[Finding]:
@@ -213,108 +321,27 @@ def _check_single_pages(facts: TomcatFacts) -> Iterator[Finding]:
                     yield report(balancer.member, text, mount["location"], path)
 
 
+_MOUNT_OF_ONE_PAGE: TomcatRule = Rule(
+    "mount-of-one-page",
+    "medium",
+    "service",
+    needs=["files"],
+    check=_check_single_pages,
+    title="A mount of a directory has no wildcard",
+    consequence="The pages below it answer with 404",
+    remedy="Correct the mount",
+    source="Tomcat Connectors, uriworkermap.properties",
+)
+
+
 RULES: Sequence[TomcatRule] = (
-    Rule(
-        "mount-without-worker",
-        "high",
-        "service",
-        needs=["files"],
-        check=_check_mounts,
-        title="A mount names a worker that is not listed",
-        consequence="Its pages answer with 500",
-        remedy="Define the worker, and add it to worker.list",
-        source=WORKERS_REFERENCE,
-        refusal="always",
-    ),
-    Rule(
-        "no-probing",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_probing,
-        title="mod_jk does not probe a Tomcat",
-        consequence="A dead Tomcat holds requests for minutes",
-        remedy="Set ping_mode=CP, and socket_connect_timeout to 1000 to 5000",
-        source=TIMEOUTS_HOW_TO,
-    ),
-    Rule(
-        "slow-page-fails-over",
-        "medium",
-        "service",
-        needs=["files"],
-        check=_check_slow_pages,
-        title="A slow page counts as a failed Tomcat",
-        consequence="It runs again at the other Tomcats, or puts healthy ones out",
-        remedy="Set recovery_options=3 and max_reply_timeouts=100, or remove reply_timeout",
-        source=TIMEOUTS_HOW_TO,
-        # Only single requests fail.
-        may_stop_clients=False,
-    ),
-    Rule(
-        "forced-stickiness",
-        "high",
-        "failover",
-        needs=["files"],
-        check=_check_forced_stickiness,
-        title="A session may not move to another Tomcat",
-        consequence="The users of a lost Tomcat get errors",
-        remedy="Remove sticky_session_force, unless the application needs it",
-        source=WORKERS_REFERENCE,
-    ),
-    Rule(
-        "timeout-in-seconds",
-        "medium",
-        "service",
-        needs=["files"],
-        check=_check_timeout_units,
-        title="A timeout seems to be in seconds, not in milliseconds",
-        consequence="mod_jk gives up on healthy Tomcats",
-        remedy="Correct the value",
-        source=TIMEOUTS_HOW_TO,
-    ),
-    Rule(
-        "line-without-effect",
-        "advice",
-        "upkeep",
-        needs=["files"],
-        check=_check_ignored_lines,
-        title="A line of workers.properties has no effect",
-        consequence="A reader may rely on it",
-        remedy="Correct the line, or remove it",
-        source=WORKERS_REFERENCE,
-    ),
-    Rule(
-        "site-shadowed",
-        "medium",
-        "service",
-        needs=["files"],
-        check=_check_shadowed_sites,
-        title="A site gets the requests of another one",
-        consequence="Clients that ask for the later site get the earlier one",
-        remedy="Give each site its own name or port",
-        source="Apache httpd, Name-based Virtual Host Support",
-        refusal="new",
-    ),
-    Rule(
-        "https-port-without-tls",
-        "medium",
-        "service",
-        needs=["files"],
-        check=_check_https_port,
-        title="A site on port 443 has no TLS",
-        consequence="Browsers cannot connect, unless a proxy in front of it ends TLS",
-        remedy="Add tls to the site",
-        source="Apache httpd, SSL/TLS How-To",
-    ),
-    Rule(
-        "mount-of-one-page",
-        "medium",
-        "service",
-        needs=["files"],
-        check=_check_single_pages,
-        title="A mount of a directory has no wildcard",
-        consequence="The pages below it answer with 404",
-        remedy="Correct the mount",
-        source="Tomcat Connectors, uriworkermap.properties",
-    ),
+    _MOUNT_WITHOUT_WORKER,
+    _NO_PROBING,
+    _SLOW_PAGE_FAILS_OVER,
+    _FORCED_STICKINESS,
+    _TIMEOUT_IN_SECONDS,
+    _LINE_WITHOUT_EFFECT,
+    _SITE_SHADOWED,
+    _HTTPS_PORT_WITHOUT_TLS,
+    _MOUNT_OF_ONE_PAGE,
 )

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import Any
 
 import pytest
-from module_utils.daemon.core.node import Node
+from module_utils.daemon.core.node import CoreNode
 from module_utils.daemon.core.ownership import State
 from module_utils.daemon.protocol.clock import MS, SECOND
 from module_utils.daemon.protocol.effects import ExcludeAddresses, RepeatAddressProbes, TakeGroup
@@ -31,22 +31,22 @@ THEIRS = "02:00:00:00:00:02"
 FOREIGN_MAC = "02:00:00:00:00:99"
 
 
-def get_vip(node: Node) -> str:
+def get_vip(node: CoreNode) -> str:
     return next(a.ip for a in node._context.table.groups[VIP].addresses())
 
 
-def build_report(node: Node, *macs: str, is_own: bool = False, here: bool = False) -> AddressReport:
+def build_report(node: CoreNode, *macs: str, is_own: bool = False, here: bool = False) -> AddressReport:
     ip = get_vip(node)
     unmanaged = (UnmanagedAddress(ip, f"{ip}/24 dev eth0", is_own),) if here else ()
     return AddressReport(unmanaged, frozenset({OURS}), frozenset((ip, mac) for mac in macs))
 
 
-def list_duplicates(node: Node, now: int) -> list[tuple[str, str, bool]]:
+def list_duplicates(node: CoreNode, now: int) -> list[tuple[str, str, bool]]:
     findings: Any = node.snapshot(now)["duplicates"]
     return [(item["code"], item["at"], item["conflict"]) for item in findings]
 
 
-def start_standby(kit: Any, *pairs: tuple[str, str]) -> Node:
+def start_standby(kit: Any, *pairs: tuple[str, str]) -> CoreNode:
     """n2 beside n1, which holds everything and tells its hardware address."""
     node = kit.start_pair("n2")
     kit.drive(node, 300 * MS)
@@ -54,7 +54,7 @@ def start_standby(kit: Any, *pairs: tuple[str, str]) -> Node:
     return node
 
 
-def build_status(kit: Any, node: Node, *pairs: tuple[str, str]) -> Any:
+def build_status(kit: Any, node: CoreNode, *pairs: tuple[str, str]) -> Any:
     return Message((*kit.build_holder_status(node), *Message.of(*pairs)))
 
 

@@ -13,7 +13,7 @@ from typing import Any
 from unittest import mock
 
 import pytest
-from module_utils.host.inspection import Node
+from module_utils.host.inspection import Inspector
 from module_utils.systems.pacemaker.change.validate import is_name_resolution_error, run_corosync_test
 from module_utils.systems.pacemaker.config.corosync.changes import COMPARED_SECTIONS, compare_keys
 from module_utils.systems.pacemaker.config.corosync.file import summarize_file
@@ -174,7 +174,7 @@ def test_a_test_writes_no_log_and_still_finds_wrong_logging(programs: Any, tmp_p
         path.write_text(text)
         files: Any = {"findings": [], "not_checked": []}
         with mock.patch.object(read_files, "describe_unsafe_files", return_value=""):
-            read_files._test_corosync_conf(Node(programs.run), programs, str(path), files)
+            read_files._test_corosync_conf(Inspector(programs.run), programs, str(path), files)
         errors = run_corosync_test(programs, {"path": str(path), "template": "mine.j2", "text": text})
         return len(files["findings"]), len(errors)
 

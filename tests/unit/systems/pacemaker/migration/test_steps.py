@@ -12,7 +12,7 @@ import pytest
 from module_utils.host import systemd
 from module_utils.systems.pacemaker.config.layout import complete_layout
 from module_utils.systems.pacemaker.read.cli import Cli
-from module_utils.systems.pacemaker.verbs.migration.steps import Node, run_migration_step
+from module_utils.systems.pacemaker.verbs.migration.steps import ConvertedNode, run_migration_step
 
 
 def test_the_declared_units_are_stopped_and_reported(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
@@ -23,9 +23,9 @@ def test_the_declared_units_are_stopped_and_reported(monkeypatch: pytest.MonkeyP
         return 0, "LoadState=loaded\n", ""
 
     monkeypatch.setattr(systemd, "mark_stop", lambda _name: None)
-    monkeypatch.setattr(Node, "list_addresses", lambda _node: [])
+    monkeypatch.setattr(ConvertedNode, "list_addresses", lambda _node: [])
     layout = complete_layout({"services": {"pacemaker": "crm.service", "corosync": "ring.service"}})
-    node = Node(Cli(run, ""), layout, str(tmp_path), [], [], 1, "ha.service")
+    node = ConvertedNode(Cli(run, ""), layout, str(tmp_path), [], [], 1, "ha.service")
     for step in ("stop_standby", "hand_over", "stop_cluster", "start_heartbeat"):
         assert run_migration_step(node, step)["error"] == ""
     assert units == {"crm.service", "ring.service", "corosync-qdevice.service", "ha.service"}

@@ -13,7 +13,7 @@ from typing import Any
 from unittest import mock
 
 import pytest
-from module_utils.systems.redis_cluster.config import guard
+from module_utils.systems.redis_cluster.programs import guard
 
 MASTER = "aa 127.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-9\n"
 REPLICA = "bb 127.0.0.2:7001@17001 slave aa 0 0 1 connected\n"

@@ -8,9 +8,9 @@ from typing import Any
 
 import pytest
 from module_utils.systems.redis_cluster.change.topology import room
-from module_utils.systems.redis_cluster.change.topology.builder import Plan
+from module_utils.systems.redis_cluster.change.topology.builder import TopologyPlan
 from module_utils.systems.redis_cluster.change.topology.steps import Move, Promote, Replicate, Reset
-from module_utils.systems.redis_cluster.rules.model import Member, Topology, View
+from module_utils.systems.redis_cluster.rules.model import Topology, TopologyMember, View
 
 
 def move(source: str, target: str) -> Move:
@@ -35,8 +35,10 @@ def move(source: str, target: str) -> Move:
 def test_shortages(steps: Any, limits: dict[str, int], short: str) -> None:
     """All use 100 MB. r is the replica of b, and n is new. A move has 30 MB, with a key of 5."""
     view = View("", "", info={"used_memory": str(100 << 20), "maxmemory_policy": "volatile-lru"})
-    members = {name: Member(name, name, name, name, view=view, master="b" if name == "r" else "") for name in "abcr"}
-    plan = Plan(tuple(steps), {name: name for name in "abcrn"})
+    members = {
+        name: TopologyMember(name, name, name, name, view=view, master="b" if name == "r" else "") for name in "abcr"
+    }
+    plan = TopologyPlan(tuple(steps), {name: name for name in "abcrn"})
     needs = room.list_needs(plan, Topology(members), dict.fromkeys(steps, room.Load(30 << 20, 5 << 20)))
     shortages = room.list_shortages(needs, {name: size << 20 for name, size in limits.items()})
     assert "".join(text[0] for text in shortages) == short

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import pytest
-from module_utils.systems.tomcat.read.status import Drain, Member, find_faults, parse_members
+from module_utils.systems.tomcat.read.status import BalancerMember, Drain, find_faults, parse_members
 
 ANSWER = """worker.result.type=OK
 worker.list=loadbalancer
@@ -28,7 +28,7 @@ worker.app2.errors=4
 """
 
 
-def check_members(members: list[Member], activations: dict[str, str] | None = None) -> list[str]:
+def check_members(members: list[BalancerMember], activations: dict[str, str] | None = None) -> list[str]:
     return [fault["text"] for fault in find_faults(members, activations)]
 
 

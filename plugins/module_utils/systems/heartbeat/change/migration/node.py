@@ -56,7 +56,7 @@ class View:
 
 
 @dataclass
-class Node:
+class MigratingNode:
     """This node. Each step raises TimeoutError when a wait takes more than ``timeout_s``."""
 
     run: Run

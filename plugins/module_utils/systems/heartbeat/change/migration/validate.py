@@ -19,7 +19,7 @@ from ...read import linux_ha
 from ...types import Config, MigrationNode, Validation
 from ..support import parse_metrics_files
 from . import compatibility
-from .node import LINUX_HA, OURS, Node, View
+from .node import LINUX_HA, OURS, MigratingNode, View
 
 
 def add_migration(validation: Validation, run: Run, ask: Ask, config: Config, unit: Unit) -> Validation:
@@ -32,7 +32,7 @@ def add_migration(validation: Validation, run: Run, ask: Ask, config: Config, un
     if configuration is None:
         return validation
     machine = ThisMachine(config_dir)
-    view = Node(run, ask, configuration, config["node_name"]).read_view()
+    view = MigratingNode(run, ask, configuration, config["node_name"]).read_view()
     units = [path for path in (config["metrics_unit"]["path"][0], config["unit_path"]) if os.path.exists(path)]
     node: MigrationNode = {
         "is_done": view.daemon == (LINUX_HA if is_back else OURS),

@@ -22,7 +22,7 @@ from .checks import (
 )
 from .elements import get_id, make_element, make_id
 from .schema import NESTED_RULE_SCORE
-from .types import Colocation, Configuration, DateExpression, Expression, Location, Order, ResourceSet, Rule
+from .types import CibRule, Colocation, Configuration, DateExpression, Expression, Location, Order, ResourceSet
 
 #: Rules nest to any depth, which the role's argument spec cannot describe. So each level is validated here.
 _EXPRESSION_SPEC: dict[str, Option] = {
@@ -200,7 +200,7 @@ def _build_resource_set(path: str, entry: ResourceSet, set_id: str, resources: C
     return resource_set
 
 
-def _build_rule(path: str, entry: Rule, rule_id: str, default_score: Optional[str] = None) -> Element:
+def _build_rule(path: str, entry: CibRule, rule_id: str, default_score: Optional[str] = None) -> Element:
     rule = make_element(
         "rule",
         id=rule_id,

@@ -9,7 +9,7 @@ from xml.etree.ElementTree import Element
 
 from .elements import get_id
 from .schema import normalize_role, parse_boolean
-from .types import Colocation, DateExpression, Expression, Location, Order, Pairs, ResourceSet, Rule
+from .types import CibRule, Colocation, DateExpression, Expression, Location, Order, Pairs, ResourceSet
 
 
 def read_role(element: Element, attribute: str = "role") -> Optional[str]:
@@ -103,14 +103,14 @@ def _export_sets(constraint: Element) -> Optional[list[ResourceSet]]:
     ]
 
 
-def _export_rule(element: Element) -> Optional[Rule]:
+def _export_rule(element: Element) -> Optional[CibRule]:
     expressions = []
     for child in element:
         expression = _export_expression(child)
         if expression is None:
             return None
         expressions.append(expression)
-    return Rule(
+    return CibRule(
         expressions=expressions,
         score=element.get("score"),
         score_attribute=element.get("score-attribute"),

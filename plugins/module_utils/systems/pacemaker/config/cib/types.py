@@ -140,10 +140,10 @@ class Expression(TypedDict, total=False):
     type: Optional[str]
     value_source: Optional[str]
     date: Optional[DateExpression]
-    rule: Optional[Rule]
+    rule: Optional[CibRule]
 
 
-class Rule(TypedDict, total=False):
+class CibRule(TypedDict, total=False):
     """The rule of a location constraint."""
 
     score: Optional[str]
@@ -174,7 +174,7 @@ class Location(TypedDict, total=False):
     score: Optional[str]
     role: Optional[str]
     discovery: Optional[str]
-    rule: Optional[Rule]
+    rule: Optional[CibRule]
 
 
 #: An entry of ``colocations``. 'with' is a keyword, so this cannot be a class.

@@ -8,7 +8,7 @@ import re
 from collections.abc import Collection
 
 from . import qdevice
-from .parser import Config, Keys, Node, get_number, index_nodes, list_nodes, parse_number
+from .parser import Config, CorosyncNode, Keys, get_number, index_nodes, list_nodes, parse_number
 
 _LOGGER = "debug logfile logfile_priority syslog_facility syslog_priority to_logfile to_stderr to_syslog"
 
@@ -74,7 +74,7 @@ def is_option_enabled(keys: Keys, key: str) -> bool:
     return keys.get(key, "") != "" and parse_number(keys[key]) != 0
 
 
-def find_node_line(config: Config, node: Node, option: str = "") -> int:
+def find_node_line(config: Config, node: CorosyncNode, option: str = "") -> int:
     """Return the line of an option of a node, or the node's first line."""
     prefix = f"nodelist.node.{node.position}."
     return config.find_line(prefix + option) or config.find_line(prefix)

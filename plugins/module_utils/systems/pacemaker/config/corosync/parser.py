@@ -67,7 +67,7 @@ class Section:
         return [section for child in children for section in child.find_sections(*path[1:])]
 
 
-class Node(NamedTuple):
+class CorosyncNode(NamedTuple):
     """A node of the nodelist."""
 
     name: str
@@ -198,7 +198,7 @@ def get_link_port(keys: Keys, link: int) -> int:
     return get_number(keys, f"totem.interface.{link}.mcastport", 5405 + link)
 
 
-def list_nodes(keys: Keys) -> list[tuple[Optional[int], Node]]:
+def list_nodes(keys: Keys) -> list[tuple[Optional[int], CorosyncNode]]:
     """Return the nodelist as (id, node). The id is None if only a running corosync can tell it."""
     options_by_position: dict[int, dict[str, str]] = {}
     for key, value in keys.items():
@@ -210,7 +210,7 @@ def list_nodes(keys: Keys) -> list[tuple[Optional[int], Node]]:
             int(match[1]): value for name, value in options.items() if (match := re.fullmatch(r"ring(\d+)_addr", name))
         }
         name = options.get("name", addresses.get(0, ""))
-        node = Node(name, dict(sorted(addresses.items())), get_number(options, "quorum_votes", 1), position)
+        node = CorosyncNode(name, dict(sorted(addresses.items())), get_number(options, "quorum_votes", 1), position)
         nodes.append((get_number(options, "nodeid") or _generate_node_id(keys, addresses.get(0, "")), node))
     return nodes
 
@@ -224,7 +224,7 @@ def _generate_node_id(keys: Keys, address: str) -> Optional[int]:
     return node_id & 0x7FFFFFFF if keys.get("totem.clear_node_high_bit") == "yes" else node_id
 
 
-def index_nodes(keys: Keys) -> dict[int, Node]:
+def index_nodes(keys: Keys) -> dict[int, CorosyncNode]:
     """Return id -> node. A node whose id is unknown gets a negative number, so that it is not overlooked."""
     return {-1 - node.position if node_id is None else node_id: node for node_id, node in list_nodes(keys)}
 

@@ -48,7 +48,7 @@ class NodeReport(TypedDict):
 
 
 @dataclass(frozen=True)
-class Node:
+class ConvertedNode:
     """This node, and the resources that move from one manager to the other."""
 
     cli: Cli
@@ -86,7 +86,7 @@ class Node:
             systemd.systemctl(self.cli.run, "disable", "--now", name)
 
 
-def _hand_over(node: Node) -> None:
+def _hand_over(node: ConvertedNode) -> None:
     """Stop heartbeat on its last node, and end Pacemaker's maintenance mode. Raises HostError.
 
     The outage lasts from the stop until Pacemaker has started the resources. So nothing else comes between.
@@ -99,7 +99,7 @@ def _hand_over(node: Node) -> None:
     node.set_property("maintenance-mode")
 
 
-def _stop_resources(node: Node) -> None:
+def _stop_resources(node: ConvertedNode) -> None:
     """Let Pacemaker stop all resources, then put it back into maintenance mode without startup probes."""
     # First, because a cluster that leaves its maintenance would start everything.
     node.set_property("stop-all-resources", "true")
@@ -111,19 +111,19 @@ def _stop_resources(node: Node) -> None:
     node.set_property("stop-all-resources")
 
 
-def _stop_cluster(node: Node) -> None:
+def _stop_cluster(node: ConvertedNode) -> None:
     for service in _CLUSTER_SERVICES:
         node.stop_unit(node.layout["services"][service])
 
 
-def _remove_heartbeat_files(node: Node) -> None:
+def _remove_heartbeat_files(node: ConvertedNode) -> None:
     for name in _FILES:
         with contextlib.suppress(FileNotFoundError):
             os.unlink(f"{node.config_dir}/{name}")
 
 
 #: the steps that change a node
-CHANGES: Mapping[str, Callable[[Node], object]] = {
+CHANGES: Mapping[str, Callable[[ConvertedNode], object]] = {
     "stop_standby": lambda node: node.stop_unit(node.heartbeat_unit),
     "hand_over": _hand_over,
     "enable_probes": lambda node: node.set_property("enable-startup-probes"),
@@ -134,7 +134,7 @@ CHANGES: Mapping[str, Callable[[Node], object]] = {
 }
 
 
-def run_migration_step(node: Node, step: str) -> NodeReport:
+def run_migration_step(node: ConvertedNode, step: str) -> NodeReport:
     """Run a migration step on this node ('' for none), and report its state and any error. Raises HostError."""
     problems: list[str] = []
     error = ""
@@ -145,7 +145,7 @@ def run_migration_step(node: Node, step: str) -> NodeReport:
         if step in _TOLERATED:
             wait_s = 0 if step == "check_finish" else node.timeout_s
             query = Query(node.layout, build_expectation(_TOLERATED[step]), wait_s=wait_s)
-            state = read_state(inspection.Node(node.cli.run), node.cli, query)
+            state = read_state(inspection.Inspector(node.cli.run), node.cli, query)
             problems = state["problems"]
             is_in_maintenance = state["maintenance_mode"]
     except (HostError, ValidationError, OSError) as failure:

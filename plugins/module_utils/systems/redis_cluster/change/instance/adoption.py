@@ -22,10 +22,10 @@ from .....host.files import write_atomically
 from .....host.process import HostError, Run
 from .....host.process_unit import attach_process
 from .....uninstall.record import read_record, write_record
-from ...config import guard
 from ...config.acl import index_users
 from ...config.directives import SECRET_DIRECTIVE
 from ...config.instance import ServerSettings
+from ...programs import guard
 from ...read.former import (
     FIXED,
     NEEDS_REPLICA,

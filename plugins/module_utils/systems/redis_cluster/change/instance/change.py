@@ -28,15 +28,15 @@ from .....parsing.text import encode_text
 from .....uninstall.record import forbid_return
 from ...config.directives import LOAD_MODULE
 from ...config.entries import list_instance_entries
-from ...config.guard import RECORD
 from ...config.instance import ServerSettings
 from ...config.parser import Config, parse_config
 from ...config.replies import parse_fields, parse_nodes
 from ...config.unit import BOOT_MARKS
+from ...programs.guard import RECORD
 from ...read.aof import has_damaged_aof
+from ...read.keys import call_all
 from ...read.local import LocalInstance, load_rendered_files
 from ...read.resp import Client, CommandError
-from ...read.transfer import call_all
 from ...types import InstanceConfig, NodeConfig, Preparation
 from ..topology.takeover import take_over
 from .compare import compare_instance, get_program_and_user

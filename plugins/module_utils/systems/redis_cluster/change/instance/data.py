@@ -16,16 +16,17 @@ from .....host.deletion import remove_file
 from .....host.files import read_text, replacing_file, write_atomically
 from .....host.paths import make_directories, open_parent
 from .....parsing.text import encode_text
-from ...config.guard import CLEAN_STOP, RECORD, has_lost_writes
 from ...config.keys import format_keys
 from ...config.parser import Config, quote_word
 from ...config.replies import NodeLine, parse_fields, parse_nodes
 from ...config.slots import format_ranges
+from ...programs.guard import CLEAN_STOP, RECORD, has_lost_writes
 from ...read.aof import write_readable_parts
+from ...read.keys import scan_keys
 from ...read.local import read_saved_nodes
 from ...read.resp import Client, CommandError
-from ...read.transfer import TransferError, scan_keys
 from ...types import InstanceData, Preparation
+from ..transfer import TransferError
 from .compare import STORAGE
 from .snapshot import LoadError, serve_files
 

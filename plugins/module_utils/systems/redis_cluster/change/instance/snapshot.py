@@ -27,7 +27,7 @@ from ...config.directives import LOAD_MODULE
 from ...config.parser import parse_config
 from ...read.config_reader import ConfigReader
 from ...read.resp import Client, CommandError, Credentials, Unreachable
-from ...read.transfer import TransferError
+from ..transfer import TransferError
 
 #: a minute for each gigabyte or so
 LOADING_SECONDS = 600.0

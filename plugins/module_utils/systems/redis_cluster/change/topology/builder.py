@@ -9,12 +9,12 @@ from dataclasses import dataclass, replace
 from typing import Optional
 
 from ...config.desired import DesiredTopology
-from ...rules.model import Member, Topology
+from ...rules.model import Topology, TopologyMember
 from .steps import AcceptLoss, Assign, BackUp, Forget, Meet, Move, Promote, Replicate, Reset, Step, describe_step
 
 
 @dataclass(frozen=True)
-class Plan:
+class TopologyPlan:
     """The steps that change the topology, in order."""
 
     steps: tuple[Step, ...]
@@ -50,7 +50,7 @@ class PlanBuilder:
         for instance in topology.absent:
             if not instance.is_down:
                 # Check mode plans with instances that are about to be started.
-                self.topology.members[instance.name] = Member(
+                self.topology.members[instance.name] = TopologyMember(
                     instance.name, instance.name, instance.machine, instance.address, instance, is_joined=False
                 )
         self.names = {node: member.name for node, member in self.topology.members.items()}
@@ -59,15 +59,17 @@ class PlanBuilder:
         self.unfinished: list[str] = []
         self.replan_after: Optional[int] = None
 
-    def build_plan(self) -> Plan:
+    def build_plan(self) -> TopologyPlan:
         """Return the plan so far."""
-        return Plan(tuple(self.steps), self.names, tuple(self.warnings), tuple(self.unfinished), self.replan_after)
+        return TopologyPlan(
+            tuple(self.steps), self.names, tuple(self.warnings), tuple(self.unfinished), self.replan_after
+        )
 
     def require_replan(self) -> None:
         """Have the cluster read again after the steps so far, because their result is not fully known."""
         self.replan_after = self.replan_after or len(self.steps) or None
 
-    def get_member(self, node: str) -> Member:
+    def get_member(self, node: str) -> TopologyMember:
         """Return a member by its id."""
         return self.topology.members[node]
 
@@ -80,7 +82,7 @@ class PlanBuilder:
         """Return whether the plan saves the keys of an instance to a file."""
         return any(isinstance(step, BackUp) and step.node == node for step in self.steps)
 
-    def reset(self, member: Member, *, flush: bool = False, is_hard: bool = False) -> None:
+    def reset(self, member: TopologyMember, *, flush: bool = False, is_hard: bool = False) -> None:
         """Add a CLUSTER RESET of a member. With ``flush``, its keys are backed up and deleted first."""
         self.back_up_keys(member.id, member.view.keys if flush else 0)
         member.slots = frozenset()
@@ -88,7 +90,7 @@ class PlanBuilder:
         member.is_joined = False
         self.steps.append(Reset(member.id, flush, is_hard))
 
-    def meet(self, members: Sequence[Member]) -> None:
+    def meet(self, members: Sequence[TopologyMember]) -> None:
         """Add a step that joins these instances to the cluster by CLUSTER MEET."""
         if nodes := tuple(member.id for member in members):
             self.steps.append(
@@ -136,7 +138,7 @@ class PlanBuilder:
         self.get_member(target).slots |= frozenset(slots)
         self.steps.append(Move(source, target, frozenset(slots), is_resumed))
 
-    def forget(self, member: Member) -> None:
+    def forget(self, member: TopologyMember) -> None:
         """Add a step that removes a member from the cluster by CLUSTER FORGET."""
         del self.topology.members[member.id]
         self.steps.append(Forget(member.id))

@@ -12,10 +12,10 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from .....pipeline.errors import ValidationError
+from ...read.keys import call_all, connect, count_keys_by_slot, scan_keys
 from ...read.resp import Client, CommandError, Credentials, Unreachable
-from ...read.transfer import call_all, connect, count_keys_by_slot, scan_keys
 from ...rules.merge import build_topology, shares_history
-from ...rules.model import Member, Topology, View
+from ...rules.model import Topology, TopologyMember, View
 
 SLOTS_AT_ONCE = 32
 ALL_KEYS = 2**31 - 1
@@ -38,7 +38,7 @@ def compare_keys(views: Sequence[View], credentials: Credentials) -> list[View]:
     return [compared.get(view.address, view) for view in views]
 
 
-def follows_address(replica: Member, master: Member) -> bool:
+def follows_address(replica: TopologyMember, master: TopologyMember) -> bool:
     """Return whether a replica connects to the address that its master has now."""
     info = replica.view.info
     myself = master.view.myself
@@ -46,7 +46,7 @@ def follows_address(replica: Member, master: Member) -> bool:
     return info.get("master_host") in hosts and (replica.link_up or info.get("master_port") == str(myself.port))
 
 
-def _may_lose_keys(topology: Topology, member: Member) -> bool:
+def _may_lose_keys(topology: Topology, member: TopologyMember) -> bool:
     """Return whether a member may lose keys: a master that has lost slots, or a replica cut off from its master."""
     if not member.master:
         return bool(member.view.myself.slots - member.slots)
@@ -57,7 +57,7 @@ def _may_lose_keys(topology: Topology, member: Member) -> bool:
     return not is_copying and not shares_history(member.view, master.view)
 
 
-def _compare_member(topology: Topology, member: Member, credentials: Credentials) -> View:
+def _compare_member(topology: Topology, member: TopologyMember, credentials: Credentials) -> View:
     """Return the view of a member, with the number of keys that only it has, and that only its master has."""
     with contextlib.ExitStack() as stack:
         client = stack.enter_context(connect(member.address, credentials))

@@ -15,8 +15,9 @@ from dataclasses import dataclass
 
 from .....host.files import replacing_file
 from .....host.paths import make_directories
+from ...read.keys import scan_keys
 from ...read.resp import Client, CommandError, Word
-from ...read.transfer import READS_WHEN_DOWN, scan_keys
+from ..transfer import READS_WHEN_DOWN
 
 _EXPIRES_AT_MS = b"\xfc"
 _LENGTH_32_BITS = b"\x80"

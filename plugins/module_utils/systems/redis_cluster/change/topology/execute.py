@@ -13,22 +13,14 @@ from typing import Optional
 from .....pipeline.errors import ValidationError
 from ...config.desired import Instance
 from ...read.discovery import read_views
+from ...read.keys import call_all, connect, read_libraries
 from ...read.resp import Client, CommandError, Credentials, Word
-from ...read.transfer import (
-    VALUE_SECONDS,
-    EvictionWatch,
-    TargetCluster,
-    TransferError,
-    call_all,
-    connect,
-    explain_refused_key,
-    read_libraries,
-)
 from ...rules import checks
 from ...rules.merge import build_topology
-from ...rules.model import Member, Topology, View
+from ...rules.model import Topology, TopologyMember, View
+from ..transfer import VALUE_SECONDS, EvictionWatch, TargetCluster, TransferError, explain_refused_key
 from . import steps
-from .builder import Plan
+from .builder import TopologyPlan
 from .dump import Snapshot, UnreadableKeyError, dump_instance, write_snapshot
 from .losses import advise_merge
 from .migrate import MoveEndpoint, Pace, Progress, move_slot
@@ -67,7 +59,7 @@ class Executor:
     """The latest answers."""
     _addresses: dict[str, str] = field(default_factory=dict)
 
-    def run(self, plan: Plan, topology: Topology) -> bool:
+    def run(self, plan: TopologyPlan, topology: Topology) -> bool:
         """Carry out a plan up to the point where it is planned again. Return False at the limit of slots.
 
         Raises ExecutionError, and ValidationError if keys cannot be copied before their deletion.
@@ -302,7 +294,7 @@ class Executor:
     def _forget_member(self, step: steps.Forget) -> None:
         """Send CLUSTER FORGET until no member knows the instance."""
 
-        def list_aware_members(topology: Topology) -> list[Member]:
+        def list_aware_members(topology: Topology) -> list[TopologyMember]:
             return [
                 other for other in topology.list_running() if any(line.id == step.node for line in other.view.nodes)
             ]

@@ -9,8 +9,8 @@ from collections.abc import Collection, Mapping
 
 from ...config.slots import describe_slots
 from ...rules.merge import shares_history
-from ...rules.model import Member, Topology
-from .builder import Plan, PlanBuilder
+from ...rules.model import Topology, TopologyMember
+from .builder import PlanBuilder, TopologyPlan
 from .compare import follows_address
 from .steps import BackUp, CloseSlots, Flush, Replicate, Reset
 
@@ -43,7 +43,7 @@ def require_repair(builder: PlanBuilder, problem: str, **repairs: str) -> list[s
     return check_consent(builder.desired.allowed_repairs, problem, repairs)
 
 
-def find_unplanned_losses(plan: Plan, planned_losses: Collection[str]) -> list[str]:
+def find_unplanned_losses(plan: TopologyPlan, planned_losses: Collection[str]) -> list[str]:
     """Return an error for each next step that loses keys of an instance that the operator's plan has not named."""
     return [
         f"The next step was not in the plan, and loses data: {description}. To accept it, run again with "
@@ -53,7 +53,7 @@ def find_unplanned_losses(plan: Plan, planned_losses: Collection[str]) -> list[s
     ]
 
 
-def has_shard_copy(topology: Topology, replica: Member) -> bool:
+def has_shard_copy(topology: Topology, replica: TopologyMember) -> bool:
     """Return whether a replica holds the keys of its own master, and not none or those of another one."""
     view = replica.view
     slots = topology.members[replica.master].slots

@@ -20,7 +20,7 @@ from .....host.files import write_atomically
 from .....host.process import poll
 from ...config.replies import parse_fields
 from ...read.resp import Client, CommandError, Unreachable, Word
-from ...read.transfer import TransferError
+from ..transfer import TransferError
 from .dump import Snapshot, dump_keys, write_snapshot
 
 MIGRATE_SECONDS = 20.0

@@ -13,8 +13,8 @@ from ...config.module_options import Goal
 from ...config.placement import Place, choose_masters, compute_fair_limit
 from ...config.slots import describe_slots
 from ...rules.checks import RUN_FIX, describe, find_majority_machine, find_unfinished_changes
-from ...rules.model import Member, Topology
-from .builder import Plan, PlanBuilder
+from ...rules.model import Topology, TopologyMember
+from .builder import PlanBuilder, TopologyPlan
 from .losses import check_reassigned_replicas
 from .repair import plan_repairs
 from .reshape import plan_shards
@@ -23,7 +23,7 @@ from .steps import Assign, Move, describe_step
 _CONSENT = "add data-move to ha_accept. For the module redis_cluster, set allow_data_move"
 
 
-def plan_goal(desired: DesiredTopology, topology: Topology, goal: Goal) -> Plan:
+def plan_goal(desired: DesiredTopology, topology: Topology, goal: Goal) -> TopologyPlan:
     """Return the plan for a ``state`` of the module redis_cluster. Raises ValidationError."""
     if goal["state"] == "failover":
         return plan_failover(desired, topology, goal["targets"], to_master=goal["target_role"] == "master")
@@ -32,7 +32,7 @@ def plan_goal(desired: DesiredTopology, topology: Topology, goal: Goal) -> Plan:
     return plan_present(desired, topology, is_exact=goal["state"] == "balanced")
 
 
-def plan_present(desired: DesiredTopology, topology: Topology, *, is_exact: bool = False) -> Plan:
+def plan_present(desired: DesiredTopology, topology: Topology, *, is_exact: bool = False) -> TopologyPlan:
     """Return all steps that lead to the desired topology. Raises ValidationError.
 
     Which instance of a shard is the master is not part of the desired topology, so a failover leaves nothing to do.
@@ -56,7 +56,7 @@ def plan_present(desired: DesiredTopology, topology: Topology, *, is_exact: bool
     return builder.build_plan()
 
 
-def plan_spread(desired: DesiredTopology, topology: Topology, targets: Sequence[str] = ()) -> Plan:
+def plan_spread(desired: DesiredTopology, topology: Topology, targets: Sequence[str] = ()) -> TopologyPlan:
     """Return the failovers after which no machine has more masters than its share. Raises ValidationError.
 
     With ``targets``, only these replicas are promoted. One that is needed but not in sync, as after a boot, is awaited.
@@ -78,7 +78,9 @@ def plan_spread(desired: DesiredTopology, topology: Topology, targets: Sequence[
     return replace(builder.build_plan(), awaited_replicas=tuple(awaited))
 
 
-def plan_failover(desired: DesiredTopology, topology: Topology, targets: Sequence[str], *, to_master: bool) -> Plan:
+def plan_failover(
+    desired: DesiredTopology, topology: Topology, targets: Sequence[str], *, to_master: bool
+) -> TopologyPlan:
     """Return the failovers that make every target a master, or every target a replica. Raises ValidationError."""
     builder = PlanBuilder(desired, topology)
     members = [_find_member(builder, target) for target in targets]
@@ -125,7 +127,7 @@ def _require_consent(builder: PlanBuilder) -> None:
     raise ValidationError(f"the inventory asks to {move_descriptions}. To move the slots with their keys, {_CONSENT}")
 
 
-def _add_failover(builder: PlanBuilder, replica: Member) -> None:
+def _add_failover(builder: PlanBuilder, replica: TopologyMember) -> None:
     """Add a planned failover to a replica. Raises ValidationError if its master is down or is moving slots."""
     master = builder.get_member(replica.master)
     if not master.is_alive:
@@ -138,7 +140,7 @@ def _add_failover(builder: PlanBuilder, replica: Member) -> None:
     builder.promote(replica.id)
 
 
-def _find_member(builder: PlanBuilder, name: str) -> Member:
+def _find_member(builder: PlanBuilder, name: str) -> TopologyMember:
     for member in builder.topology.members.values():
         if member.name == name:
             return member
@@ -146,7 +148,7 @@ def _find_member(builder: PlanBuilder, name: str) -> Member:
     raise ValidationError(f"unknown instance {suggest(name, sorted(names))}")
 
 
-def _choose_successor(builder: PlanBuilder, master: Member, leaving: set[str]) -> Member:
+def _choose_successor(builder: PlanBuilder, master: TopologyMember, leaving: set[str]) -> TopologyMember:
     """Return a replica that is in sync and not a target itself, on the machine with the fewest masters."""
     master_counts = builder.topology.count_masters_by_machine()
     replicas = builder.topology.list_replicas(master.id)

@@ -21,7 +21,7 @@ from ...rules.model import Topology, View
 from ...types import Preview
 from ..effects import describe_step_effect
 from . import room
-from .builder import Plan
+from .builder import TopologyPlan
 from .compare import compare_keys
 from .execute import POLL_SECONDS, ExecutionError, Executor
 from .losses import find_unplanned_losses
@@ -139,7 +139,7 @@ def preview_changes(desired: DesiredTopology, credentials: Credentials, timeout:
     return result
 
 
-def _plan_with_consent(desired: DesiredTopology, topology: Topology) -> Plan:
+def _plan_with_consent(desired: DesiredTopology, topology: Topology) -> TopologyPlan:
     """Return the plan; if it lacks only the consent to move data, the one with that. The gates then ask for it."""
     try:
         return plan_present(desired, topology)
@@ -147,7 +147,7 @@ def _plan_with_consent(desired: DesiredTopology, topology: Topology) -> Plan:
         return plan_present(replace(desired, allow_data_move=True), topology)
 
 
-def add_steps(preview: Preview, plan: Plan, topology: Topology, credentials: Credentials) -> None:
+def add_steps(preview: Preview, plan: TopologyPlan, topology: Topology, credentials: Credentials) -> None:
     """Put the steps of a plan into a preview, with the memory that they need. Raises ValidationError."""
     loads = room.measure_moves(plan, topology, credentials)
     preview["needs"] = room.list_needs(plan, topology, loads)
@@ -181,7 +181,7 @@ def create_empty_preview() -> Preview:
 def reconcile(
     desired: DesiredTopology,
     executor: Executor,
-    planner: Callable[[Topology], Plan],
+    planner: Callable[[Topology], TopologyPlan],
     *,
     is_check: bool,
     is_whole: bool = True,
@@ -250,7 +250,7 @@ def reconcile(
     return outcome
 
 
-def _require_room(plan: Plan, topology: Topology, executor: Executor) -> None:
+def _require_room(plan: TopologyPlan, topology: Topology, executor: Executor) -> None:
     """Raise ValidationError unless the keys of this round fit. Those of a later one must not keep a repair back."""
     limits = room.collect_limits(topology)
     if executor.checks_memory and any(limits.values()):
@@ -260,7 +260,7 @@ def _require_room(plan: Plan, topology: Topology, executor: Executor) -> None:
             raise ValidationError(f"the keys do not fit: {'; '.join(shortages)}. {MAKE_ROOM_OR_ACCEPT}")
 
 
-def _has_steps(planner: Callable[[Topology], Plan], topology: Topology) -> bool:
+def _has_steps(planner: Callable[[Topology], TopologyPlan], topology: Topology) -> bool:
     """Return whether the members agree about the cluster, and the planner still has steps for it."""
     try:
         return not checks.find_disagreements(topology) and bool(planner(topology).steps)

@@ -11,7 +11,7 @@ from .....pipeline.errors import ValidationError
 from ...config.desired import BUS_OFFSET, DesiredTopology
 from ...config.slots import describe_slots, divide_slots
 from ...rules.checks import describe_clone, knows_address
-from ...rules.model import Member, Topology
+from ...rules.model import Topology, TopologyMember
 from .builder import PlanBuilder
 from .losses import (
     advise_merge,
@@ -81,12 +81,12 @@ def _check_members(builder: PlanBuilder) -> list[str]:
     return errors
 
 
-def list_undeclared(desired: DesiredTopology, topology: Topology) -> list[Member]:
+def list_undeclared(desired: DesiredTopology, topology: Topology) -> list[TopologyMember]:
     """Return the running members that are neither declared nor named as leaving."""
     return [member for member in topology.list_running() if not member.instance and not _is_leaving(desired, member)]
 
 
-def _is_leaving(desired: DesiredTopology, member: Member) -> bool:
+def _is_leaving(desired: DesiredTopology, member: TopologyMember) -> bool:
     """Return whether the operator has named this member as one to remove."""
     # Its address has the port that it announces. The operator names the port that it listens on.
     port = member.view.info.get("tcp_port") or member.bus_port - BUS_OFFSET
@@ -160,7 +160,7 @@ def _redirect_replicas(builder: PlanBuilder) -> None:
                         builder.replicate(member.id, master.id)
 
 
-def _replace_master(builder: PlanBuilder, dead: Member) -> list[str]:
+def _replace_master(builder: PlanBuilder, dead: TopologyMember) -> list[str]:
     """Plan to promote the best replica of a dead master. Return errors for missing consent."""
     topology = builder.topology
     slots = dead.slots
@@ -193,7 +193,7 @@ def _replace_master(builder: PlanBuilder, dead: Member) -> list[str]:
     return require_repair(builder, problem, **repairs)
 
 
-def _describe_stale_copy(dead: Member, replica: Member) -> str:
+def _describe_stale_copy(dead: TopologyMember, replica: TopologyMember) -> str:
     """Return the warning that a takeover by this outdated replica loses writes.
 
     Only the master knows what it took while its replica was down, so these keys cannot be counted.
@@ -273,11 +273,11 @@ def _join_instances_and_keys(builder: PlanBuilder) -> list[str]:
     return errors
 
 
-def _was_reset(builder: PlanBuilder, member: Member) -> bool:
+def _was_reset(builder: PlanBuilder, member: TopologyMember) -> bool:
     return any(isinstance(step, Reset) and step.node == member.id for step in builder.steps)
 
 
-def _adopt_lost_members(builder: PlanBuilder) -> list[Member]:
+def _adopt_lost_members(builder: PlanBuilder) -> list[TopologyMember]:
     """Join instances that have lost nodes.conf with their keys, if the slots of these keys have no master.
 
     Such an instance claims the slots of its keys when it starts. Of two with the same slots only one may join:

@@ -16,7 +16,7 @@ from collections.abc import Mapping, Sequence
 from .....pipeline.errors import ValidationError
 from ...config.placement import Place, assign_replicas, choose_masters, distribute_instances
 from ...config.slots import divide_slots
-from ...rules.model import Member
+from ...rules.model import TopologyMember
 from .builder import PlanBuilder
 from .steps import CopyFunctions
 
@@ -99,11 +99,11 @@ def _choose_masters(builder: PlanBuilder) -> list[str]:
     return sorted(master_ids, key=rank.__getitem__)
 
 
-def _rank_shards(builder: PlanBuilder) -> list[Member]:
+def _rank_shards(builder: PlanBuilder) -> list[TopologyMember]:
     """Return the masters of the shards that can stay, the cheapest to keep first."""
     current = builder.topology
 
-    def rank_shard(master: Member) -> tuple[bool, int, int, str]:
+    def rank_shard(master: TopologyMember) -> tuple[bool, int, int, str]:
         declared_count = sum(member.instance is not None for member in current.list_shard_members(master))
         return master.instance is None, -declared_count, -len(master.slots), master.name
 
@@ -115,7 +115,7 @@ def _rank_shards(builder: PlanBuilder) -> list[Member]:
     return sorted(candidates, key=rank_shard)
 
 
-def _ensure_declared_master(builder: PlanBuilder, master: Member) -> str:
+def _ensure_declared_master(builder: PlanBuilder, master: TopologyMember) -> str:
     """Return the id of the shard's master. If that is not declared, a declared replica is promoted."""
     if master.instance is not None:
         return master.id
@@ -228,7 +228,7 @@ def _count_desired_slots(
     return dict(zip(masters, divide_slots([weight[master] for master in masters], current)))
 
 
-def _share_functions(builder: PlanBuilder, serving: Sequence[Member], masters: Sequence[str]) -> None:
+def _share_functions(builder: PlanBuilder, serving: Sequence[TopologyMember], masters: Sequence[str]) -> None:
     """Give every master the function libraries of the others: they do not move with slots."""
     for target in map(builder.get_member, masters):
         # A library that a new master brings along may be old.

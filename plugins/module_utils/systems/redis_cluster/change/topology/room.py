@@ -9,11 +9,11 @@ from typing import NamedTuple
 
 from .....pipeline.errors import ValidationError
 from ...config.memory import describe_shortage, parse_usage
+from ...read.keys import connect, count_keys_by_slot, measure_keys
 from ...read.resp import CommandError, Credentials
-from ...read.transfer import connect, count_keys_by_slot, measure_keys
-from ...rules.model import Member, Topology
+from ...rules.model import Topology, TopologyMember
 from ...types import MemoryNeed
-from .builder import Plan
+from .builder import TopologyPlan
 from .steps import Move, Promote, Replicate, Reset
 
 #: Of each slot, so many keys are measured. They stand for the others.
@@ -31,7 +31,7 @@ class Load(NamedTuple):
     largest: int
 
 
-def measure_moves(plan: Plan, topology: Topology, credentials: Credentials) -> dict[Move, Load]:
+def measure_moves(plan: TopologyPlan, topology: Topology, credentials: Credentials) -> dict[Move, Load]:
     """Return the load of each move that has keys. An interrupted one has to end anyway. Raises ValidationError."""
     moves = [step for step in plan.steps if isinstance(step, Move) and not step.is_resumed]
     slots: dict[int, Load] = {}
@@ -48,7 +48,7 @@ def measure_moves(plan: Plan, topology: Topology, credentials: Credentials) -> d
     return loads
 
 
-def _measure_slots(master: Member, credentials: Credentials) -> dict[int, Load]:
+def _measure_slots(master: TopologyMember, credentials: Credentials) -> dict[int, Load]:
     slots = {}
     with connect(master.address, credentials) as client:
         for slot, count in count_keys_by_slot(client).items():
@@ -58,7 +58,7 @@ def _measure_slots(master: Member, credentials: Credentials) -> dict[int, Load]:
     return {slot: Load(round(load.size * factor), load.largest) for slot, load in slots.items()}
 
 
-def list_needs(plan: Plan, topology: Topology, loads: Mapping[Move, Load]) -> list[MemoryNeed]:
+def list_needs(plan: TopologyPlan, topology: Topology, loads: Mapping[Move, Load]) -> list[MemoryNeed]:
     """Go through the steps, and return what each asks of an instance. Pure."""
     infos = {node: topology.members[node].view.info if node in topology.members else {} for node in plan.names}
     usages = {node: parse_usage(info) for node, info in infos.items()}
@@ -116,7 +116,7 @@ def list_shortages(needs: list[MemoryNeed], limits: Mapping[str, int]) -> list[s
     return sorted(shortages.values())
 
 
-def describe_slow_keys(plan: Plan, loads: Mapping[Move, Load]) -> list[str]:
+def describe_slow_keys(plan: TopologyPlan, loads: Mapping[Move, Load]) -> list[str]:
     """Return a warning for each move with a key that clients will notice."""
     return [
         f"a key of {load.largest >> 20} MB moves from {plan.names[move.source]} to {plan.names[move.target]}. Both "

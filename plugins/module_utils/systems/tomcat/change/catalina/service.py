@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Optional
 
-from .....host.inspection import Node
+from .....host.inspection import Inspector
 from .....host.listeners import has_connections
 from .....host.process import HostError, Run, poll
 from .....host.process_unit import attach_process
@@ -104,7 +104,7 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
 def _record_former_units(run: Run, units: Sequence[str]) -> None:
     """Let a rollback and an uninstall start these Tomcats again. Raises HostError and OSError."""
     if units:
-        for tomcat in find_tomcats(Node(run)):
+        for tomcat in find_tomcats(Inspector(run)):
             if tomcat.name in units and not tomcat.unit:
                 attach_process(run, tomcat.process, ADMIN_DIR)
     record_predecessors(run, "tomcat", units)
@@ -116,7 +116,7 @@ def _start_former_units(run: Run, units: Sequence[str], timeout_s: float) -> lis
     def find_problems() -> list[str]:
         answering = [
             tomcat.name
-            for tomcat in find_tomcats(Node(run))
+            for tomcat in find_tomcats(Inspector(run))
             if tomcat.name in units and read_instance(tomcat, {})["answers"]
         ]
         return [f"{unit} does not answer" for unit in units if unit not in answering]

@@ -155,7 +155,7 @@ class Apache:
         unit = systemd.read_unit(self._run, self._layout["service_name"], "ActiveState", "MainPID")
         return systemd.get_main_pid(unit) if systemd.is_running(unit) else 0
 
-    def _find_wrong_activations(self) -> dict[status.Member, str]:
+    def _find_wrong_activations(self) -> dict[status.BalancerMember, str]:
         """Return the members whose activation is wrong, with the right one: that of an operator, or of the files."""
         activations = {name: worker.activation for name, worker in self.parsed.workers.workers.items()}
         for name, activation in self._config["switched"].items():

@@ -27,7 +27,7 @@ from .types import (
 from .war import to_context_path
 
 
-class Member(TypedDict):
+class TribesMember(TypedDict):
     """A member of the cluster."""
 
     #: Whether this is the instance that the file is for.
@@ -54,7 +54,7 @@ class ServerValues(TypedDict):
     #: For ``allowedRequestAttributesPattern``: the names of each ``JkEnvVar`` in ``mod_jk_sites``, or an empty text.
     attribute_pattern: str
     #: All instances of all hosts, for static membership.
-    members: list[Member]
+    members: list[TribesMember]
 
 
 class EnvironmentValues(TypedDict):
@@ -132,10 +132,10 @@ TEMPLATES = (
 )
 
 
-def list_members(instance: TomcatInstance, instances: Sequence[TomcatInstance]) -> list[Member]:
+def list_members(instance: TomcatInstance, instances: Sequence[TomcatInstance]) -> list[TribesMember]:
     """Return the members of the cluster, as ``instance`` sees them."""
     return [
-        Member(
+        TribesMember(
             is_local=member["id"] == instance["id"],
             address=member["cluster_address"],
             port=member["ports"]["cluster"],

@@ -12,10 +12,10 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
+from ...change.topology.takeover import take_over
 from ...config.parser import Config
 from ...config.replies import NodeLine, parse_fields, parse_nodes
 from ...read.resp import Client, Credentials
-from ..topology.takeover import take_over
 from .master import ERRORS, FAILOVER_S, LOG
 from .peers import Peers
 from .successor import Move, Standing, Survivor, choose_successor, decide_move, judge_replica

@@ -9,17 +9,16 @@ from __future__ import annotations
 
 import contextlib
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
 
 from ..config.directives import LOAD_MODULE
 from ..config.memory import MAKE_ROOM_OR_ACCEPT, Space, Usage, describe_shortage, list_overfilled, parse_usage
 from ..config.replies import parse_fields
 from ..config.slots import SLOTS, compute_slot
-from .resp import Client, CommandError, Credentials, Unreachable, Word
+from ..read.keys import call_all, connect, measure_keys, read_libraries, scan_keys
+from ..read.resp import Client, CommandError, Credentials, Unreachable
 
-BATCH = 200
 #: A server answers no client while it packs or unpacks a large value.
 VALUE_SECONDS = 60
 READS_WHEN_DOWN = "cluster-allow-reads-when-down"
@@ -32,44 +31,6 @@ class TransferError(Exception):
 def explain_refused_key(error: Exception) -> str:
     """Return the error of RESTORE or MIGRATE. The server does not say that it lacks a module."""
     return f"{error}. If the key belongs to a module: {LOAD_MODULE}" if "Bad data format" in str(error) else str(error)
-
-
-def connect(address: str, credentials: Credentials) -> Client:
-    """Connect to host:port. Raises Unreachable, CommandError."""
-    host, _colon, port = address.rpartition(":")
-    return Client(host, int(port), credentials)
-
-
-def call_all(client: Client, commands: Sequence[Sequence[Word]]) -> list[Any]:
-    """Send several commands at once. Raises the first CommandError, Unreachable."""
-    answers = client.pipeline(commands)
-    for answer in answers:
-        if isinstance(answer, CommandError):
-            raise answer
-    return answers
-
-
-def scan_keys(client: Client) -> Iterator[list[str]]:
-    """Yield the names of all keys that have not expired, in batches. Raises CommandError, Unreachable."""
-    cursor = ""
-    while cursor != "0":
-        cursor, keys = client.call("SCAN", cursor or "0", "COUNT", BATCH)
-        yield keys
-
-
-def count_keys_by_slot(client: Client) -> dict[int, int]:
-    """Return slot -> number of keys, for the slots that have any. Raises CommandError, Unreachable."""
-    counts = call_all(client, [[b"CLUSTER", b"COUNTKEYSINSLOT", slot] for slot in range(SLOTS)])
-    return {slot: count for slot, count in enumerate(counts) if count}
-
-
-def measure_keys(client: Client, keys: Sequence[str]) -> list[int]:
-    """Return the bytes of each key, or 1 where the server does not tell. Raises Unreachable.
-
-    They lack the tables of the server, and the values of some modules. So use them as shares of ``Usage.data``.
-    """
-    replies = client.pipeline([["MEMORY", "USAGE", key] for key in keys])
-    return [reply if isinstance(reply, int) else 1 for reply in replies]
 
 
 def _read_usage(client: Client) -> Usage:
@@ -91,13 +52,6 @@ class EvictionWatch:
 
     def _count_evicted(self) -> int:
         return int(parse_fields(self._client.call("INFO", "stats"))["evicted_keys"])
-
-
-def read_libraries(client: Client) -> dict[str, str]:
-    """Return the code of the function libraries by name. Servers before Redis 7 have none."""
-    answer = client.pipeline([["FUNCTION", "LIST", "WITHCODE"]])[0]
-    rows = [] if isinstance(answer, CommandError) else [dict(zip(row[::2], row[1::2])) for row in answer]
-    return {row["library_name"]: row["library_code"] for row in rows}
 
 
 @dataclass
