@@ -25,7 +25,7 @@ from ..plugin_utils.runtime.no_log import Result
 from ..plugin_utils.runtime.node_files import read_node_file
 from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.steps import prerequisites
-from ..plugin_utils.steps.footprints import build_footprint, refuse_old_version
+from ..plugin_utils.steps.footprints import build_footprint
 from ..plugin_utils.steps.lock import find_lock_error
 from ..plugin_utils.steps.results import HostResult, NodeResult
 from ..plugin_utils.steps.state import USUAL_PARTS, read_state
@@ -76,8 +76,6 @@ class ActionModule(StepAction):
             if has_settings:
                 result["node"] = self._read_settings()
             result["params"] = self._parse_params(_opens_ports_for_first_start(result))
-            if not (self.is_verifying or self.others):
-                refuse_old_version(self, self.system.name, build_footprint(self.system, result))
         except ValidationError as error:
             return {**facts, "errors": list_messages(error)}
         if self.arguments["parts"]:

@@ -21,13 +21,11 @@ from ..module_utils.pipeline.inventory.clusters import ROLES, list_members
 from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.variables.options import Option
 from ..module_utils.programs.stored import NewerFormatError
-from ..module_utils.uninstall.types import Footprint
 from ..plugin_utils.runtime.inventory import open_inventory
 from ..plugin_utils.runtime.node_files import read_node_file
 from ..plugin_utils.steps import node_health, node_plan, prerequisites
 from ..plugin_utils.steps.checks import NodeChecker
 from ..plugin_utils.steps.cluster import raise_host_errors
-from ..plugin_utils.steps.footprints import refuse_old_version
 from ..plugin_utils.steps.member import enter_role
 from ..plugin_utils.steps.results import (
     HOST,
@@ -112,7 +110,6 @@ class ActionModule(StepAction):
             else:
                 names = [*scope.CHORES, *scope.SETTINGS]
             node = prerequisites.read_node(self, variables, prerequisites.describe_play(self, names))
-            refuse_old_version(self, "", Footprint())
             accepted = list(read_acceptance(self.task_vars, self._templar.template).names)
         except ValidationError as error:
             return {**facts, "errors": list_messages(error)}

@@ -20,7 +20,7 @@ options:
     type: str
     required: true
   probes:
-    description: Packets for the other members. See C(Probe) in C(plugins/module_utils/node/firewall_types.py).
+    description: Packets for the other members. See C(Probe) in C(plugins/module_utils/node/state_types.py).
     type: list
     elements: dict
     default: []

@@ -87,7 +87,6 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.cha
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change import shutdown as pacemaker
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall import apply, record
-from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.old_versions import check_version
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.removal import Uninstall
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.types import Footprint, UninstallState
 
@@ -153,9 +152,8 @@ def run_step(module: NodeModule, step: str) -> UninstallState | StepResult:
     system = module.params["system"]
     footprint = Footprint(**module.params["footprint"])
     recorded = record.read_record()
+    raise_errors(record.check_version(system))
     if step == "secrets":
-        # No plan has read a node that has left.
-        raise_errors(check_version(system, footprint))
         leaving = recorded.systems[system].footprint if system in recorded.systems else footprint
         paths = apply.remove_secrets(run, system, leaving, module.params["more_files"])
         return {"changed": bool(paths), "paths": paths}

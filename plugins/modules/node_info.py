@@ -15,6 +15,12 @@ description:
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:
+  system:
+    description:
+      - The system that the run is going to change, or an empty text for the role node.
+      - If this version cannot read the record of the node, the result has only the reasons, as C(refusals).
+    type: str
+    version_added: 4.0.0
   requested:
     description: More prerequisites to read, each with the names to look up, such as kernel settings.
     type: dict
@@ -46,12 +52,18 @@ time:
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.node.state import read_state
+from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.record import check_version
 
 
 def main() -> None:
     """Run the module."""
-    module = NodeModule(argument_spec={"requested": {"type": "dict", "default": {}}}, supports_check_mode=True)
+    module = NodeModule(
+        argument_spec={"requested": {"type": "dict", "default": {}}, "system": {"type": "str"}},
+        supports_check_mode=True,
+    )
     with module.work_as_root():
+        if module.params["system"] is not None and (refusals := check_version(module.params["system"])):
+            module.exit_json(changed=False, refusals=refusals)
         module.exit_json(changed=False, **read_state(module.run_in_english, module.params["requested"]))
 
 

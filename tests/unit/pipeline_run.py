@@ -18,7 +18,7 @@ from typing import Any, Optional
 
 import jinja2
 from module_utils.catalogue.acceptance import Acceptance
-from module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
+from module_utils.pipeline.errors import Cause, ValidationError, group_by_message
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.planning.assessment import Decision, decide_plan
 from module_utils.pipeline.system import System
@@ -146,6 +146,18 @@ def consent(*names: str) -> Acceptance:
     return Acceptance(names, is_extra=True)
 
 
+class _ErrorOfHosts(ValidationError):
+    """It reads as the plan prints it, and keeps the codes."""
+
+    def __init__(self, errors: Mapping[str, Sequence[str]]) -> None:
+        super().__init__(*group_by_message(errors))
+        self._errors = errors
+
+    @property
+    def causes(self) -> list[Cause]:
+        return ValidationError(*(message for messages in self._errors.values() for message in messages)).causes
+
+
 @dataclasses.dataclass
 class PipelineRun:
     """A cluster in an inventory. Each method runs the steps before it, and raises ValidationError as the plan would."""
@@ -268,6 +280,7 @@ class PipelineRun:
             try:
                 results[host] = step(host)
             except ValidationError as error:
-                errors[host] = error.messages
-        raise_errors(group_by_message(errors))
+                errors[host] = error.args
+        if errors:
+            raise _ErrorOfHosts(errors)
         return results

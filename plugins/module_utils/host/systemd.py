@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import datetime
+import enum
 import hashlib
 import os
 import re
@@ -13,7 +14,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TypedDict
 
-from .files import read_text
+from .files import is_written_since, read_text
 from .process import Run, read_environment, run_checked
 from .process_table import BY_HAND_PREFIX
 from .unit_commands import describe_unsafe_commands
@@ -242,7 +243,40 @@ def read_revision(pid: int) -> str:
     return read_environment(pid).get(REVISION, "")
 
 
-def is_edited(unit_text: str, wanted_text: str) -> bool:
+def _is_edited(unit_text: str, wanted_text: str) -> bool:
     """Return whether a unit has the wanted revision, but other settings. Then its revision proves nothing."""
     settings, wanted = (re.findall(r"(?m)^[ \t]*(\w.*?)[ \t]*$", text) for text in (unit_text, wanted_text))
     return parse_revision(unit_text) == parse_revision(wanted_text) != "" and settings != wanted
+
+
+class Staleness(enum.Enum):
+    """Why a process does not run the unit that it should."""
+
+    #: It was started with another revision.
+    REVISION = "revision"
+    #: The unit was edited by hand, which leaves the revision as it was.
+    EDITED = "edited"
+    #: The unit is right, but newer than the process: an interrupted run has repaired such an edit.
+    UNLOADED = "unloaded"
+
+
+def compare_units(started_text: str, wanted_text: str) -> Staleness | None:
+    """Return why a process that was started from the first unit does not run the second, or None if it does."""
+    if parse_revision(started_text) != parse_revision(wanted_text):
+        return Staleness.REVISION
+    return Staleness.EDITED if _is_edited(started_text, wanted_text) else None
+
+
+def find_staleness(pid: int, path: str, wanted_text: str, loaded_at: float, revision: str = "") -> Staleness | None:
+    """Return why a running process does not run the wanted unit or drop-in at ``path``, or None if it does.
+
+    ``loaded_at``: when it started, or last loaded the unit. ``revision``: only if it is not a part of the unit.
+    """
+    if read_revision(pid) != (revision or parse_revision(wanted_text)):
+        return Staleness.REVISION
+    present_text = read_text(path)
+    if _is_edited(present_text, wanted_text):
+        return Staleness.EDITED
+    if present_text == wanted_text and is_written_since(path, loaded_at):
+        return Staleness.UNLOADED
+    return None

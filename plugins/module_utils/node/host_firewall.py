@@ -17,7 +17,7 @@ from concurrent.futures import ThreadPoolExecutor
 from ..host import systemd
 from ..host.files import read_text
 from ..host.process import Run
-from .firewall_types import HostFirewall, OutgoingRule, Probe
+from .state_types import HostFirewall, OutgoingRule, Probe
 
 #: the firewalls that store rules of their own kind
 MANAGERS = ("firewalld", "ufw")

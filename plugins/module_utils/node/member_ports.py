@@ -12,9 +12,9 @@ from collections.abc import Collection, Iterator
 from ..catalogue.exposure import Exposure
 from ..host.packet_filter import Verdict, choose_worst, is_in_ranges, judge_stranger
 from . import layout
-from .firewall_types import Guard, OpeningsFile, ResolvedOpening
 from .host_firewall import MANAGERS
 from .prerequisites import members, openings
+from .state_types import OpeningsFile, PortGuard, ResolvedOpening
 from .stored import parse_openings
 from .types import Config, NodeCluster, Params, State
 
@@ -38,7 +38,7 @@ def choose_closed(cluster: NodeCluster, host: str) -> list[str]:
     ]
 
 
-def build_guards(cluster: NodeCluster, host: str, closed: Collection[str]) -> dict[str, Guard]:
+def build_guards(cluster: NodeCluster, host: str, closed: Collection[str]) -> dict[str, PortGuard]:
     """Return the guards of the closed openings, by their names. Raises ValidationError."""
     params = cluster.params[host]
     peers = [cluster.params[name] for name in params["members"] if name in cluster.params]
@@ -47,7 +47,7 @@ def build_guards(cluster: NodeCluster, host: str, closed: Collection[str]) -> di
         return not any(is_in_ranges(port, [ports]) for port in params["client_ports"])
 
     return {
-        name: Guard(
+        name: PortGuard(
             users=ports["users"],
             ports=list(filter(has_no_clients, _list_ports([params, *peers], [name]))),
             server_ports=_list_ports([params], served),

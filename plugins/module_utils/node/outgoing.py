@@ -12,10 +12,10 @@ import ipaddress
 from collections.abc import Sequence
 
 from ..catalogue.finding import Finding
-from .firewall_types import OutgoingRule
 from .gates import TRAFFIC_BLOCKED
 from .prerequisites import members, openings
 from .probes import Target
+from .state_types import OutgoingRule
 from .types import Params, State
 
 

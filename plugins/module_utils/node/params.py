@@ -14,13 +14,12 @@ from ansible.module_utils.parsing.convert_bool import boolean
 from ..pipeline.errors import ValidationError, check_unique, name_character, raise_errors, suggest
 from ..pipeline.types import HostInput, Variables, select_keys
 from ..pipeline.variables.clients import parse_client_ports
-from .firewall_types import FirewallParams, MemberPorts, Opening
 from .layout import FIREWALL_DROP_IN, FIREWALL_TOOL, FIREWALL_UNIT_PATH, UNITS
 from .prerequisites.hosts import is_address, list_needed_names
 from .prerequisites.managers import list_devices
 from .prerequisites.needrestart import parse_unit
 from .prerequisites.services import MODES
-from .state_types import Needs, Network
+from .state_types import FirewallParams, MemberPorts, Needs, Network, Opening
 from .types import DiskParams, IdentityParams, NeedsParams, NetworkParams, Params, ServiceParams, SharedDisk
 
 CLUSTER_BOND = "habond"

@@ -11,8 +11,8 @@ import ipaddress
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from .firewall_types import HostFirewall, Probe, ResolvedOpening
 from .prerequisites import members, openings
+from .state_types import HostFirewall, Probe, ResolvedOpening
 from .types import Params, State
 
 #: SSH and Cockpit are open on a new machine.

@@ -9,9 +9,8 @@ from typing import Optional, Union
 
 from ..host.process import HostError
 from ..programs.stored import format_stored, parse_stored
-from .firewall_types import OpeningsFile
 from .layout import OPENINGS, RECORD
-from .state_types import RecordEntry
+from .state_types import OpeningsFile, RecordEntry
 
 _RECORD_FORMAT = 1
 #: The program steadfast-firewall reads this file, too. A run always writes both together.
@@ -21,9 +20,12 @@ _OPENINGS_FORMAT = 1
 def parse_record(text: Union[str, bytes]) -> dict[str, RecordEntry]:
     """Return the entries of node.json by prerequisite. Raises HostError and NewerFormatError."""
     try:
-        return dict(parse_stored(text or "{}", RECORD, _RECORD_FORMAT))
-    except (ValueError, TypeError) as error:
+        record = dict(parse_stored(text or "{}", RECORD, _RECORD_FORMAT))
+        # 2.0.0 and 3.0.0 wrote this key, which was always true.
+        (record.get("ssh", {}).get("wanted") or {}).pop("is_by_cluster", None)
+    except (ValueError, TypeError, AttributeError) as error:
         raise HostError(f"{RECORD} is damaged ({error}). Restore it, or remove it") from None
+    return record
 
 
 def format_record(record: Mapping[str, RecordEntry]) -> str:

@@ -9,8 +9,7 @@ from typing import Optional, TypedDict
 from ..catalogue.finding import FindingData
 from ..catalogue.reader import StateParts
 from ..pipeline.types import Cluster, CommonParams, CommonValidation, Host
-from .firewall_types import FirewallParams, FirewallWanted, Probe
-from .state_types import Link, Needs, Network, PlannedChange, Reading
+from .state_types import FirewallParams, FirewallWanted, Link, Needs, Network, PlannedChange, Probe, Reading
 
 
 class SharedDisk(TypedDict):
@@ -136,8 +135,6 @@ class SshWanted(TypedDict, total=False):
     clusters: dict[str, list[str]]
     #: members that have no key yet
     without_key: list[str]
-    #: always true. The records of 2.0.0 have it, and would count as changed without it
-    is_by_cluster: bool
 
 
 class TimeWanted(TypedDict, total=False):

@@ -10,11 +10,10 @@ from typing import Optional
 from ..uninstall.types import Footprint
 from . import layout
 from .change import Change, get_before, get_recorded
-from .firewall_types import ResolvedOpening
 from .layout import DAEMON_RELOAD
 from .prerequisites import members, openings
 from .prerequisites.table import compute_change
-from .state_types import PlannedChange
+from .state_types import PlannedChange, ResolvedOpening
 from .stored import format_openings
 from .types import State, Wanted
 

@@ -16,10 +16,10 @@ from ..host.systemd import UnitReport, verify_changed_units
 from ..trust.files import describe_unsafe_files, format_refusal
 from ..uninstall.record import check_needs
 from ..uninstall.types import Footprint
-from .firewall_types import Probe
 from .gates import TRAFFIC_BLOCKED
 from .host_firewall import find_blocked
 from .layout import FIREWALL_TOOL
+from .state_types import Probe
 
 
 class CheckRequest(TypedDict, total=False):

@@ -13,12 +13,11 @@ from ..pipeline.errors import ValidationError, group_by_message, raise_errors
 from . import layout, member_ports, probes
 from .blocks import split_block
 from .change import get_recorded
-from .firewall_types import FirewallWanted, Probe
 from .outgoing import check_outgoing
 from .prerequisites import disks, hosts, members, networks, trust, updates
 from .prerequisites.managers import list_devices
 from .scope import CHORES, SETTINGS, does_chores
-from .state_types import Needs, Network
+from .state_types import FirewallWanted, Needs, Network, Probe
 from .types import NodeCluster, Params, SshWanted, State, UpdatesWanted, Values, Wanted
 
 
@@ -222,7 +221,6 @@ def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:
         "known_hosts": trust.build_known_hosts(known_hosts, complete, trusted),
         "clusters": clusters,
         "without_key": [identity.member for identity in identities if not identity.key],
-        "is_by_cluster": True,
     }
 
 

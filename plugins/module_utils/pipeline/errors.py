@@ -8,6 +8,7 @@ import difflib
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from typing import Literal, NamedTuple
 
 #: All but the tab. YAML and Python also end a line at U+0085, U+2028 and U+2029.
 CONTROL_CHARACTER = r"[\x00-\x08\x0a-\x1f\x7f-\x9f\u2028\u2029]"
@@ -16,8 +17,48 @@ _CHARACTER_NAMES = {" ": "a blank", "\t": "a tab", "\n": "a line break", "\r": "
 _LISTS_WITH_LABELS = ("services", "firewall_openings")
 
 
+#: What is wrong with a variable. ``refused`` is all else: the state of a node, or a step that cannot be done.
+Code = Literal[
+    "unknown-name",
+    "unknown-key",
+    "unknown-value",
+    "missing",
+    "wrong-type",
+    "wrong-format",
+    "changed-by-parser",
+    "bad-character",
+    "out-of-range",
+    "duplicate",
+    "conflict",
+    "unsupported",
+    "refused",
+]
+#: A message about a variable begins with it, as in ``keepalived_instances[0].vips: ...`` or ``-e ha_node is ...``.
+_VARIABLE = re.compile(r"(?:-e )?([a-z][a-z0-9]*(?:_[a-z0-9]+)+)\b")
+
+
+class Cause(NamedTuple):
+    """What one message of an error says, for tests and programs."""
+
+    code: Code
+    #: '' if the message is not about a variable
+    variable: str
+
+
+class ErrorMessage(str):
+    """A sentence with its code. Ansible takes only plain text: hand on ``ValidationError.messages``."""
+
+    code: Code
+
+    def __new__(cls, text: str, code: Code = "refused") -> ErrorMessage:
+        """``text`` begins with the variable that it is about."""
+        message = super().__new__(cls, text)
+        message.code = code
+        return message
+
+
 class ValidationError(Exception):
-    """Variables, files or a change that cannot work. Each argument is one message."""
+    """Variables, files or a change that cannot work. Each argument is one message; a ``ErrorMessage`` has a code."""
 
     def __str__(self) -> str:
         return "; ".join(self.messages)
@@ -26,6 +67,16 @@ class ValidationError(Exception):
     def messages(self) -> list[str]:
         """The messages, each once."""
         return list(dict.fromkeys(str(message) for message in self.args))
+
+    @property
+    def causes(self) -> list[Cause]:
+        """The code and the variable of each message, each once."""
+        return list(dict.fromkeys(map(_describe_cause, self.args)))
+
+
+def _describe_cause(message: str) -> Cause:
+    variable = _VARIABLE.match(message)
+    return Cause(getattr(message, "code", "refused"), variable[1] if variable else "")
 
 
 def raise_errors(errors: Iterable[str]) -> None:
@@ -77,7 +128,7 @@ def find_duplicates(names: Iterable[object]) -> list[str]:
 
 def check_unique(variable: str, names: Iterable[object]) -> list[str]:
     """Return one error for each name that a variable lists more than once."""
-    return [f"{variable}: {name} is listed twice" for name in find_duplicates(names)]
+    return [ErrorMessage(f"{variable}: {name} is listed twice", "duplicate") for name in find_duplicates(names)]
 
 
 def check_unique_names(variable: str, value: object) -> list[str]:
@@ -86,7 +137,7 @@ def check_unique_names(variable: str, value: object) -> list[str]:
         return []
     entries = [entry for entry in value if isinstance(entry, dict)]
     duplicates = check_unique(variable, (entry["name"] for entry in entries if entry.get("name")))
-    errors = [f"{error}. Rename one entry, or remove it" for error in duplicates]
+    errors: list[str] = [ErrorMessage(f"{error}. Rename one entry, or remove it", "duplicate") for error in duplicates]
     for number, entry in enumerate(entries, 1):
         for key, nested in entry.items():
             errors += check_unique_names(f"{variable} {entry.get('name') or f'entry {number}'}: {key}", nested)

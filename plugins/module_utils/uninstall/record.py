@@ -23,7 +23,7 @@ from ..host.directories import check_directory, list_foreign
 from ..host.files import read_text, write_atomically
 from ..host.paths import open_regular_file
 from ..host.process import HostError, Run
-from ..programs.stored import format_stored, parse_stored
+from ..programs.stored import NewerFormatError, format_stored, parse_stored
 from . import packages
 from .types import Footprint
 
@@ -101,6 +101,35 @@ def parse_record(text: Union[str, bytes]) -> Record:
         if not entry.footprint.data_entries:
             entry.footprint = dataclasses.replace(entry.footprint, package_paths=[])
     return record
+
+
+def check_version(system: str) -> list[str]:
+    """Return why a role must not change this node. The role node has the system ''."""
+    try:
+        entries = read_record().systems
+    except NewerFormatError as error:
+        return [str(error)]
+    except (HostError, OSError):
+        # The step that needs the record reports this.
+        return []
+    # All versions record qnetd in the same way.
+    names = entries.keys() - {"qnetd"}
+    old_names = {name for name in names if _is_from_1_0_0(entries[name].footprint)}
+    # A node keeps the entry of a cluster that it has left. That does not stop the systems that 2.0.0 has upgraded.
+    if old_names and (system in old_names or old_names == names):
+        return [
+            f"steadfast.ha 1.0.0 has set up {', '.join(sorted(old_names))} on this node, and this version cannot "
+            "take that over. Uninstall it with its own version first, or upgrade it with 2.0.0"
+        ]
+    return []
+
+
+def _is_from_1_0_0(footprint: Footprint) -> bool:
+    """Since 2.0.0, each run fills one of two new keys. Only an adopted Pacemaker does not, and it has no units.
+
+    That the keys are there proves nothing: a run for one system adds them, empty, to the entries of all others.
+    """
+    return bool(footprint.units) and not (footprint.needs or footprint.idle_units)
 
 
 def write_record(record: Record) -> None:

@@ -7,15 +7,12 @@ from __future__ import annotations
 import dataclasses
 from typing import Any
 
-from ansible.errors import AnsibleActionFail
-
-from ...module_utils.pipeline.errors import raise_errors
 from ...module_utils.pipeline.system import AnySystem
 from ...module_utils.pipeline.types import AnyCluster
 from ...module_utils.uninstall.types import Footprint
 from ..variables.resolve import to_builtin
 from .results import HOST, Footprints, HostResult
-from .step import StepAction, explain_failure
+from .step import StepAction
 
 
 def build_footprint(system: AnySystem, checked: HostResult, config: Any = None) -> Footprint:
@@ -26,18 +23,6 @@ def build_footprint(system: AnySystem, checked: HostResult, config: Any = None) 
     footprint = system.describe_footprint(variables, params, config)
     openings = [opening["name"] for opening in variables["firewall_openings"] or ()]
     return dataclasses.replace(footprint, members=params["members"], openings=openings)
-
-
-def refuse_old_version(action: StepAction, system: str, footprint: Footprint) -> None:
-    """Raise ValidationError if a version before 2.0.0 has set the node up. Raises AnsibleActionFail."""
-    # An earlier plan of this run has asked already.
-    if "cluster_done" in action.task_vars:
-        return
-    files = {"paths": footprint.paths, "secrets": footprint.secrets}
-    result = action.run_module("steadfast.ha.cluster_version", {"system": system, "footprint": to_builtin(files)})
-    if result.get("failed"):
-        raise AnsibleActionFail(explain_failure(result))
-    raise_errors(result["errors"])
 
 
 def list_footprints(action: StepAction, cluster: AnyCluster) -> Footprints:

@@ -17,6 +17,7 @@ from ...module_utils.node.params import PlayInput, parse_params
 from ...module_utils.node.plan import list_packages
 from ...module_utils.node.request import list_requested
 from ...module_utils.node.types import NodeCluster, State
+from ...module_utils.pipeline.errors import raise_errors
 from ...module_utils.pipeline.types import Cluster, CommonValidation, Host, HostInput, Variables
 from ..runtime.ansible_internals import get_raw_variables, load_yaml_file
 from ..variables.distributions import check_family, list_distribution_options
@@ -70,15 +71,17 @@ def read_node(action: StepAction, variables: Variables, play: PlayInput) -> Node
     )
     params = parse_params(host_input)
     requested = list_requested(params, action.stage["names"] if action.stage else ())
-    return NodeResult(variables=variables, params=params, state=read_node_state(action, requested))
+    state = read_node_state(action, requested, action.system.name if action.stage else "")
+    return NodeResult(variables=variables, params=params, state=state)
 
 
-def read_node_state(action: StepAction, requested: Mapping[str, Sequence[str]]) -> State:
-    """Run the module node_info. Raises AnsibleActionFail."""
+def read_node_state(action: StepAction, requested: Mapping[str, Sequence[str]], system: str | None = None) -> State:
+    """Run the module node_info. Raises AnsibleActionFail, and ValidationError if ``system`` must not be changed."""
     started = time.time()
-    result = action.run_module("steadfast.ha.node_info", {"requested": requested})
+    result = action.run_module("steadfast.ha.node_info", {"requested": requested, "system": system})
     if result.get("failed"):
         raise AnsibleActionFail(explain_failure(result))
+    raise_errors(result.get("refusals", ()))
     state: State = to_builtin(result)
     # With this, the clocks of the nodes can be compared.
     state["read_between"] = [started, time.time()]

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 
-from ...module_utils.pipeline.errors import raise_errors
+from ...module_utils.pipeline.errors import ErrorMessage, raise_errors
 from ...module_utils.pipeline.types import Variables
 from ...module_utils.pipeline.variables.near_misses import find_meant, split_name
 from ...module_utils.pipeline.variables.options import Option
@@ -45,8 +45,11 @@ def check_names(
             near_misses[name] = meant
     referenced = find_referenced(near_misses, task_vars) if near_misses else set()
     raise_errors(
-        f"{'-e ' if name in extra_names else ''}{name} has no effect: did you mean {' or '.join(meant)}? "
-        "If it is a variable of your own, add its name to ha_accept"
+        ErrorMessage(
+            f"{'-e ' if name in extra_names else ''}{name} has no effect: did you mean {' or '.join(meant)}? "
+            "If it is a variable of your own, add its name to ha_accept",
+            "unknown-name",
+        )
         for name, meant in near_misses.items()
         if name not in referenced
     )

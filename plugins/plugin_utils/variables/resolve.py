@@ -102,7 +102,7 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
         try:
             variables[name] = convert_value(name, option, value)
         except ValidationError as error:
-            errors += error.messages
+            errors += error.args
             continue
         errors += check_literals(name, option, templated, find_source_line) + check_comments(name, task_vars, template)
     # A default that reads a wrong variable fails, too, and in the words of Jinja.

@@ -57,8 +57,8 @@ def _answer_module(action: ActionBase, module_name: str = "", module_args: Any =
         return {"answers": [{**endpoint, **answer} for endpoint in module_args["endpoints"]]}
     if module == "setup" and "full_facts" in results and "!all" not in (module_args or {}).get("gather_subset", ()):
         return {"ansible_facts": {**results[module]["ansible_facts"], **results["full_facts"]}}
-    if module == "cluster_version" and module not in results:
-        return {"errors": []}
+    if module == "node_info" and "refusals" in results and module_args["system"] is not None:
+        return {"refusals": results["refusals"]}
     if module == "node_info":
         return {"now": time.time(), **results[module]}
     return results.get(module, {**_SUCCESS, "changed": False})

@@ -242,19 +242,17 @@ def test_a_failed_turn_stops_only_its_cluster_and_releases_the_lock(tmp_path: Pa
 
 
 @pytest.mark.slow
-def test_a_node_of_an_old_version_stops_all_but_verify(tmp_path: Path) -> None:
+def test_a_node_of_an_old_version_stops_a_change_but_not_verify(tmp_path: Path) -> None:
     site = Site("keepalived", tmp_path)
     site.add("blue", changing="c1n2")
-    site.hosts["c1n1"].results["cluster_version"] = {"errors": ["Uninstall it"]}
+    site.hosts["c1n1"].results["refusals"] = ["Uninstall it"]
     target = ("-e", "target=blue", "-e", "ha_confirm=yes")
     runs = [site.run(), site.run(roles=["steadfast.ha.node"], hosts="blue")]
-    runs += [site.run_playbook(verb, *target) for verb in ("restart", "uninstall")]
     for run in runs:
         assert (run.code, has_text(run, "c1n1: Uninstall it")) == (2, True), run.output
         assert list_hosts(run, "cluster_record") == list_hosts(run, "systemd_service") == []
-        assert "c1n1" not in list_hosts(run, "cluster_uninstall")
     run = site.run_playbook("verify", *target)
-    assert (run.code, list_hosts(run, "cluster_version")) == (0, []), run.output
+    assert run.code == 0, run.output
 
 
 def test_what_was_not_checked_is_a_warning_only_for_a_change(tmp_path: Path) -> None:

@@ -24,8 +24,7 @@ from module_utils.systems.tomcat.config.file_set import FileSet
 from module_utils.systems.tomcat.read import drains
 from module_utils.systems.tomcat.read import state as tomcat_state
 from module_utils.uninstall import record
-from module_utils.uninstall.old_versions import check_version
-from module_utils.uninstall.types import Footprint
+from module_utils.uninstall.record import check_version
 
 HERE = Path(__file__).parent
 NEWER = '{"format": 2, "unknown": []}'
@@ -77,7 +76,7 @@ def test_a_newer_file_is_neither_damaged_nor_empty(name: str, tmp_path: Path) ->
 def test_a_newer_record_stops_a_run_before_any_change() -> None:
     Path(record.RECORD_DIR).mkdir(exist_ok=True)
     Path(record.RECORD_DIR, "record.json").write_text(NEWER)
-    [error] = check_version("keepalived", Footprint())
+    [error] = check_version("keepalived")
     assert "do not remove" in error
 
 

@@ -17,9 +17,8 @@ from pathlib import Path
 import pytest
 from first_examples import SYSTEMS
 from module_utils.uninstall import record
-from module_utils.uninstall.old_versions import check_version
+from module_utils.uninstall.record import check_version
 from module_utils.uninstall.removal import Uninstall
-from module_utils.uninstall.types import Footprint
 
 #: '' is the role node.
 ROLES = {*SYSTEMS, ""}
@@ -36,7 +35,7 @@ def read_recorded(name: str) -> str:
 
 
 def list_refused() -> set[str]:
-    return {role for role in ROLES if ADVICE in "".join(check_version(role, Footprint()))}
+    return {role for role in ROLES if ADVICE in "".join(check_version(role))}
 
 
 @pytest.mark.parametrize(
@@ -57,26 +56,12 @@ def test_only_what_2_0_0_has_not_taken_over_is_refused(name: str, refused: set[s
 def test_no_new_system_comes_beside_one_of_1_0_0() -> None:
     """It would add keys to the record. 1.0.0 could then no longer read it for its uninstall."""
     write_record(read_recorded("1.0.0"))
-    assert ADVICE in "".join(check_version("new", Footprint()))
+    assert ADVICE in "".join(check_version("new"))
 
 
-def test_a_damaged_record_stops_no_verb() -> None:
+def test_a_damaged_record_is_left_to_the_step_that_needs_it() -> None:
     write_record("{")
     assert list_refused() == set()
-
-
-def test_files_of_the_role_without_a_record_are_refused_and_those_of_others_are_not(tmp_path: Path) -> None:
-    config = tmp_path / "ha.cf"
-    footprint = Footprint(paths=[str(config)])
-    assert check_version("heartbeat", footprint) == []
-    config.write_text("# Ansible managed\nnode a b\n")
-    assert check_version("heartbeat", footprint) == []
-    # as 0.1.0 writes it
-    config.write_text("# Ansible managed: role steadfast.ha.heartbeat\nnode a b\n")
-    [error] = check_version("heartbeat", footprint)
-    assert ADVICE in error
-    Path(error.split()[-1]).mkdir()
-    assert check_version("heartbeat", footprint) == []
 
 
 def test_what_the_uninstall_of_1_0_0_has_left_claims_no_file_of_the_operator(tmp_path: Path) -> None:

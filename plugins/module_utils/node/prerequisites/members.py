@@ -12,7 +12,6 @@ from ...host.packet_filter import is_in_ranges
 from ...pipeline.errors import ValidationError, shorten_reasons
 from ..blocks import append_block, remove_block
 from ..change import Change, check_running, get_before, list_packages
-from ..firewall_types import FirewallWanted, Guard, OpeningsFile, ResolvedOpening
 from ..gates import REMOVES_NAMES, REMOVES_OPENINGS
 from ..host_firewall import MANAGERS
 from ..layout import (
@@ -32,6 +31,7 @@ from ..layout import (
     MAY_FAIL,
     OPENINGS,
 )
+from ..state_types import FirewallWanted, OpeningsFile, PortGuard, ResolvedOpening
 from ..stored import format_openings, parse_openings
 from ..types import HostnameWanted, HostsWanted, Params, SshWanted, State
 from . import hosts, openings, trust
@@ -205,7 +205,7 @@ def _is_of_former_service(opening: ResolvedOpening, state: State) -> bool:
 
 def _add_guards(
     current: Sequence[ResolvedOpening],
-    guards: Mapping[str, Guard],
+    guards: Mapping[str, PortGuard],
     earlier: OpeningsFile,
     listening_ports: Sequence[int],
 ) -> None:

@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 
 from ...pipeline.errors import ValidationError
-from ..firewall_types import Opening, OpeningsFile, ResolvedOpening
+from ..state_types import Opening, OpeningsFile, ResolvedOpening
 
 #: The tool puts names into comments of nftables, between double quotes.
 _NAME = re.compile(r"[A-Za-z0-9 ._-]{1,64}")

@@ -15,6 +15,7 @@ from typing import NamedTuple, Optional
 
 from ansible.module_utils.common.yaml import yaml_load
 
+from ..errors import ErrorMessage
 from .options import Option
 from .paths import is_secret, matches
 from .ranges import find_range
@@ -77,7 +78,9 @@ def check_literals(variable: str, option: Option, value: object, find_line: Find
 
     ``value`` is templated, and not converted yet.
     """
-    return list(_check_value(variable, variable, option, value, find_line))
+    return [
+        ErrorMessage(text, "changed-by-parser") for text in _check_value(variable, variable, option, value, find_line)
+    ]
 
 
 def _check_value(path: str, place: str, option: Option, value: object, find_line: FindLine) -> Iterator[str]:

@@ -10,7 +10,7 @@ from typing import Any, TypedDict
 
 from ansible.module_utils.common import validation
 
-from ..errors import ValidationError, raise_errors, suggest
+from ..errors import ErrorMessage, ValidationError, raise_errors, suggest
 from .addresses import expand_address, strip_prefixes
 
 
@@ -63,7 +63,11 @@ def convert_value(path: str, option: Option, value: object) -> Any:
         for word in (converted, *_WORDS_OF_BOOLEAN.get(converted, ())):
             if word in option["choices"]:
                 return word
-        raise ValidationError(f"{path}: unknown value {suggest(converted, filter(None, option['choices']))}")
+        raise ValidationError(
+            ErrorMessage(
+                f"{path}: unknown value {suggest(converted, filter(None, option['choices']))}", "unknown-value"
+            )
+        )
     return converted
 
 
@@ -76,44 +80,50 @@ def _convert_type(path: str, option: Option, value: object) -> Any:
         keys = sorted(option["options"], key=lambda key: not option["options"][key].get("required"))
         expected += f" with keys such as {', '.join(keys[:3])}"
     if value is None:
-        raise ValidationError(f"{path}: has no value. Write {expected}, or remove it")
+        raise ValidationError(ErrorMessage(f"{path}: has no value. Write {expected}, or remove it", "missing"))
     given = "list" if isinstance(value, list) else "dict" if isinstance(value, dict) else kind
     if given != kind:
         advice = _QUOTE_ADVICE[given] if kind in ("str", "path") else ""
-        raise ValidationError(f"{path}: must be {expected}, not {_TYPES[given][0]}{advice}")
+        raise ValidationError(ErrorMessage(f"{path}: must be {expected}, not {_TYPES[given][0]}{advice}", "wrong-type"))
     if isinstance(value, bool) and kind in ("int", "float", "list"):
-        raise ValidationError(f"{path}: must be {expected}, not {str(value).lower()}")
+        raise ValidationError(ErrorMessage(f"{path}: must be {expected}, not {str(value).lower()}", "wrong-type"))
     try:
         return convert(value)
     except (TypeError, ValueError, OverflowError):
         if kind == "dict":
             # The value may be a password.
-            raise ValidationError(f"{path}: must be {expected}, not a single value") from None
+            raise ValidationError(
+                ErrorMessage(f"{path}: must be {expected}, not a single value", "wrong-type")
+            ) from None
         has_unit = kind != "bool" and str(value)[:1].isdigit() and not str(value)[-1].isdigit()
         advice = ". Write it without a unit" if has_unit else ""
-        raise ValidationError(f"{path}: {value!r} is not {expected}{advice}") from None
+        raise ValidationError(ErrorMessage(f"{path}: {value!r} is not {expected}{advice}", "wrong-type")) from None
 
 
 def _convert_keys(path: str, options: Mapping[str, Option], entry: Any) -> Any:
     # A misspelt key would also be reported as missing.
-    raise_errors(f"{path}: unknown key {suggest(key, options)}" for key in entry if key not in options)
+    raise_errors(
+        ErrorMessage(f"{path}: unknown key {suggest(key, options)}", "unknown-key")
+        for key in entry
+        if key not in options
+    )
     values = {key: value for key, value in entry.items() if value is not None}
     for key, option in options.items():
         if option.get("default") is not None:
             values.setdefault(key, copy.deepcopy(option["default"]))
     missing = [key for key, option in options.items() if option.get("required") and key not in values]
-    raise_errors(f"{path}: add the key {key}, which is required" for key in missing)
+    raise_errors(ErrorMessage(f"{path}: add the key {key}, which is required", "missing") for key in missing)
     return dict(zip(values, _convert_all((f"{path}.{key}", options[key], value) for key, value in values.items())))
 
 
 def _convert_all(parts: Iterable[tuple[str, Option, object]]) -> list[object]:
     """Raises ValidationError with the errors of all parts."""
     converted = []
-    errors = []
+    errors: list[str] = []
     for path, option, value in parts:
         try:
             converted.append(convert_value(path, option, value))
         except ValidationError as error:
-            errors += error.messages
+            errors += error.args
     raise_errors(errors)
     return converted

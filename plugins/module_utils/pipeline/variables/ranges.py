@@ -9,6 +9,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
+from ..errors import ErrorMessage
+
 
 @dataclass(frozen=True)
 class Range:
@@ -108,7 +110,7 @@ def find_range(path: str) -> Range | None:
 
 def check_ranges(variable: str, value: object) -> list[str]:
     """Return an error for each implausible number in a converted value. A time with a unit is not judged."""
-    return list(_check_value(variable, variable, variable, value))
+    return [ErrorMessage(text, "out-of-range") for text in _check_value(variable, variable, variable, value)]
 
 
 def _check_value(variable: str, path: str, place: str, value: object) -> Iterator[str]:

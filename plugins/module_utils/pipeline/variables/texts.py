@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from ..errors import CONTROL_CHARACTER, describe_character
+from ..errors import CONTROL_CHARACTER, ErrorMessage, describe_character
 from .paths import matches
 
 
@@ -205,7 +205,7 @@ _LIMITS = (
 
 def check_texts(variable: str, value: object) -> list[str]:
     """Return an error for each text in a converted value that would not arrive as it is. No message shows the text."""
-    return list(_check_value(variable, variable, value))
+    return [ErrorMessage(text, "bad-character") for text in _check_value(variable, variable, value)]
 
 
 def _check_value(path: str, place: str, value: object) -> Iterator[str]:

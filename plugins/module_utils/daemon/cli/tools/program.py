@@ -68,7 +68,8 @@ def _stop_daemon(call: Call, pid: int | None) -> Result:
     if pid is not None:
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, signal.SIGTERM)
-        while find_daemon_pid(call.runtime_directory) == pid:
+        # A process that has ended has no program, even before its parent has noticed.
+        while os.path.exists(f"/proc/{pid}/exe"):
             time.sleep(0.05)
     return Result(0, message=message)
 

@@ -9,7 +9,7 @@ import re
 from collections.abc import Sequence
 from typing import Any, Optional, TypedDict
 
-from ....node.firewall_types import Opening
+from ....node.state_types import Opening
 from ....pipeline.errors import check_single_line, check_unique, name_character, raise_errors, suggest
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys

@@ -11,7 +11,7 @@ from typing import TypedDict
 
 from ....daemon.config.authkeys import parse_authkeys
 from ....host.files import FileEntry
-from ....node.firewall_types import Opening
+from ....node.state_types import Opening
 from ....parsing.text import decode_text, show_undecoded
 from ....pipeline.errors import name_character, raise_errors
 from ....pipeline.inventory.members import check_members

@@ -215,13 +215,13 @@ def list_restart_reasons(run: Run, config: Config, pid: int, config_file: str, l
     reasons = []
     if config_file != config["conf"]["path"]:
         reasons.append(f"it reads {config_file}, not {config['conf']['path']}")
-    if systemd.read_revision(pid) != systemd.parse_revision(config["drop_in"]["content"]):
-        reasons.append("the settings of its unit have changed")
-    elif systemd.is_edited(read_text(drop_in), config["drop_in"]["content"]):
-        reasons.append("the settings of its unit were edited by hand")
-    elif read_text(drop_in) == config["drop_in"]["content"] and is_written_since(drop_in, loaded_at):
-        # An interrupted run may have repaired an edit by hand, which leaves the revision as it was.
-        reasons.append(f"it has not loaded {drop_in}")
+    if staleness := systemd.find_staleness(pid, drop_in, config["drop_in"]["content"], loaded_at):
+        texts = {
+            systemd.Staleness.REVISION: "the settings of its unit have changed",
+            systemd.Staleness.EDITED: "the settings of its unit were edited by hand",
+            systemd.Staleness.UNLOADED: f"it has not loaded {drop_in}",
+        }
+        reasons.append(texts[staleness])
     reasons += [f"it has lost the interface {name}" for name in config["lost_interfaces"]]
     if config["version"] and config["version"] not in (versions := packages.read_versions(run, config["package"])):
         reasons.append(f"version {config['version']} is wanted, {versions[0] if versions else 'another'} is installed")

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Union
 
-from ....node.firewall_types import Opening
+from ....node.state_types import Opening
 from ....pipeline.errors import raise_errors, suggest
 from ....pipeline.inventory.members import check_members
 from ....pipeline.operations.vip_verbs import select_node_secrets

@@ -4,7 +4,7 @@
 
 * ``compose`` turns the variables (``types``) into XML, with ``resources``, ``constraints`` and ``sections``
 * ``template`` parses the XML of the user, and ``template_objects`` fits it to the variables
-* ``merge`` merges that into the live CIB, with ``merge_sections`` and ``reuse_ids``
+* ``merge`` merges that into the live CIB, with ``reuse_ids``
 * ``patch`` tests the result with Pacemaker's tools, and pushes the difference
 * ``export`` goes the other way, from a live CIB to variables
 """

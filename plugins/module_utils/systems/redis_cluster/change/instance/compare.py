@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import Optional
 
-from .....host.systemd import REVISION, is_edited, parse_revision
+from .....host.systemd import REVISION, compare_units
 from ...config.acl import find_user_changes, index_users, parse_acl, sort_commands
 from ...config.directives import SHARED_COMMANDS
 from ...config.instance import InstanceFiles, RunningInstance, ServerSettings
@@ -74,8 +74,7 @@ def compare_instance(desired: InstanceFiles, tested: Optional[ServerSettings], r
     if not is_same_build or get_program_and_user(desired) != get_program_and_user(started):
         difference.replaces_server = True
         difference.restart_changes.append("program")
-    has_other_revision = parse_revision(desired.unit_text) != parse_revision(started.unit_text)
-    if has_other_revision or is_edited(started.unit_text, desired.unit_text):
+    if compare_units(started.unit_text, desired.unit_text):
         difference.restart_changes += _list_unit_changes(desired, started)
     if running.has_new_include:
         difference.restart_changes.append("included-file")
