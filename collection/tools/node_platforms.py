@@ -7,7 +7,6 @@
 
 from __future__ import annotations
 
-import dataclasses
 import ipaddress
 import json
 import shlex
@@ -24,7 +23,7 @@ from module_utils.node import config, plan, scope, values  # noqa: E402
 from module_utils.node.params import parse_params  # noqa: E402
 from module_utils.node.types import Config, NodeCluster, Params  # noqa: E402
 from module_utils.pipeline.plan import Plan  # noqa: E402
-from module_utils.pipeline.types import Cluster, Host, HostInput  # noqa: E402
+from module_utils.pipeline.types import Cluster, Host, HostInput, build_nodes  # noqa: E402
 
 DIRECTORY = ROOT / "tests" / "unit" / "node" / "platforms"
 FACTS = DIRECTORY / "facts.json"
@@ -86,13 +85,10 @@ def build_params(host: str, os_family: str = "Debian", **variables: Any) -> Para
 
 def plan_hosts(hosts: list[str], params: dict[str, Params], states: dict[str, Any]) -> tuple[Plan, dict[str, Config]]:
     """Return the plan for these hosts, and the changes of each. Raises ValidationError."""
-    cluster: NodeCluster = Cluster(hosts, params, states)
+    cluster: NodeCluster = Cluster(hosts, build_nodes(params, states))
     by_host = values.compute_values(cluster)
     configs = {host: config.render_config(Host(params[host], states[host], by_host[host])) for host in hosts}
-    cluster = dataclasses.replace(cluster, values=by_host, configs=configs)
-    planned = plan.plan_change(cluster)
-    steps = [*planned.steps, *plan.list_last_steps(cluster)]
-    return dataclasses.replace(planned, steps=steps, details=plan.summarize_changes(cluster)), configs
+    return plan.plan_change(cluster.add_results(values=by_host, config=configs)), configs
 
 
 def render_plan(platform: str) -> str:
@@ -103,7 +99,7 @@ def render_plan(platform: str) -> str:
     planned, configs = plan_hosts(["a"], {"a": params}, {"a": state})
     node = configs["a"]
     # One line for each step: the table of a run wraps its cells, and ``shows`` would not be found.
-    lines = [f"{step.action} | clients will notice: {step.clients} | {step.reason}" for step in planned.steps]
+    lines = [f"{row.action} | clients will notice: {row.clients} | {row.reason}" for row in planned.rows]
     lines.append(f"packages: {' '.join(node['packages']) or 'none'}")
     for prerequisite, change in node["changes"].items():
         lines += [f"\n=== {prerequisite}", *(f"$ {shlex.join(command)}" for command in change["first"])]

@@ -30,7 +30,7 @@ from ..plugin_utils.steps.history import History, describe_changes, require_inst
 from ..plugin_utils.steps.lock import find_lock_error
 from ..plugin_utils.steps.other_clusters import read_other_clusters
 from ..plugin_utils.steps.partial_plan import check_batch
-from ..plugin_utils.steps.results import FILES, HOST, VALUES, FilesResult, PlanResult
+from ..plugin_utils.steps.results import FILES, HOST, VALUES, FilesResult, PlanResult, hand_over_steps
 from ..plugin_utils.steps.run_plan import RunPlan
 from ..plugin_utils.steps.settings import CONSENTS, Settings, list_pending_chores
 from ..plugin_utils.steps.step import StepAction
@@ -44,7 +44,6 @@ _NOTHING_TO_DO = PlanResult(
     installs=False,
     prepares=False,
     changes=False,
-    closes_firewall=False,
     checks=False,
     baseline=HEALTHY,
 )
@@ -56,7 +55,12 @@ class ActionModule(StepAction):
     def run_step(self) -> PlanResult:
         self._secrets: list[str] = []
         self._history = History(self)
-        result: PlanResult = {**_NOTHING_TO_DO, "hosts": self.hosts, "is_check_mode": self.is_check_mode}
+        result: PlanResult = {
+            **_NOTHING_TO_DO,
+            **hand_over_steps([], self.hosts),
+            "hosts": self.hosts,
+            "is_check_mode": self.is_check_mode,
+        }
         if error := find_lock_error(self):
             return {**result, "error": error}
         try:
@@ -73,7 +77,7 @@ class ActionModule(StepAction):
         settings = Settings(self)
         cluster = settings.apply(cluster, files)
         errors, warnings, postponed = read_validations(cluster)
-        states = {host: cluster.states[host] for host in cluster.validations}
+        states = {host: node.state for host, node in cluster.validated.items()}
         clients = collect_clients(self, states, files) if states else None
         errors += settings.errors
         decision = decide_plan(self.system, cluster, clients, errors, findings=settings.findings, consents=CONSENTS)
@@ -88,7 +92,7 @@ class ActionModule(StepAction):
         if self.is_check_mode:
             warnings += [*plan.possible_refusals, *settings.describe_unchecked(postponed)]
         run = RunPlan(self, cluster, decision, settings, self._history)
-        require_install_tag(self, run.install_steps)
+        require_install_tag(self, run.install_rows)
         run.print(warnings, files, self._secrets)
         return run.describe(has_postponed_checks=bool(postponed))
 
@@ -100,12 +104,14 @@ class ActionModule(StepAction):
         self._secrets = [secret for result in files.values() for secret in result["secrets"]]
         cluster = collect_cluster(self)
         if self.needs_step("validate"):
-            raise_errors(check_all_present(self.system.name, list(cluster.params), [], list(files)))
+            raise_errors(check_all_present(self.system.name, list(cluster.nodes), [], list(files)))
+        cluster = cluster.add_results(
+            values=values["by_host"],
+            config={host: result["config"] for host, result in files.items()},
+            validation={host: result["validation"] for host, result in files.items() if "validation" in result},
+        )
         return dataclasses.replace(
             cluster,
-            values=values["by_host"],
-            configs={host: result["config"] for host, result in files.items()},
-            validations={host: result["validation"] for host, result in files.items() if "validation" in result},
             is_check_mode=self.is_check_mode,
             find_other_clusters=partial(read_other_clusters, self, cluster.members),
         )

@@ -26,10 +26,10 @@ class ActionModule(StepAction):
         try:
             check_acceptance(self)  # First, so that its errors do not have the names of all hosts.
             cluster = collect_cluster(self)
-            check_node(self.system.name, self.request.node, cluster.members, cluster.params)
+            check_node(self.system.name, self.request.node, cluster.members, cluster.nodes)
             if not self.needs_step("values"):
                 return {"by_host": {}, "errors": []}
-            cluster = dataclasses.replace(cluster, inventory=read_inventory(self, excluded=cluster.params))
+            cluster = dataclasses.replace(cluster, inventory=read_inventory(self, excluded=cluster.nodes))
             return {
                 "by_host": dict(self.system.compute_values(cluster)),
                 "node": values.compute_values(collect_nodes(self)),

@@ -17,7 +17,7 @@ from ansible.plugins.action import ActionBase
 from ..module_utils.pipeline.errors import ValidationError, format_list, raise_errors
 from ..module_utils.pipeline.operations import maintenance
 from ..module_utils.pipeline.operations.verbs import VerbResult
-from ..module_utils.pipeline.plan import format_steps
+from ..module_utils.pipeline.plan import format_rows
 from ..module_utils.pipeline.types import Variables
 from ..module_utils.pipeline.variables.options import Option
 from ..plugin_utils.runtime.ansible_internals import list_extra_names
@@ -156,7 +156,7 @@ class ActionModule(ActionBase):
         statuses = {host: to_builtin(hostvars[host]["__maintain_status"]["systems"]) for host in settings["nodes"]}
         marks = {host: str(hostvars[host]["__maintain_mark"].get("stdout", "")).split() for host in statuses}
         steps, stages = maintenance.plan_maintenance(settings["clusters"], statuses, marks, settings["work"])
-        print_section("Plan: maintain", format_steps(steps))
+        print_section("Plan: maintain", format_rows(steps))
         is_check = bool(self._task.check_mode)
         outcome = f"Done: {', '.join(step.node for step in steps)}. All clusters are healthy."
         if is_check:

@@ -121,9 +121,7 @@ class FakeCluster:
             host: {**build_machine(host, 1), "interfaces": state["interfaces"]} for host, state in self.states.items()
         }
         return dataclasses.replace(
-            _RENDERED[cache_key],
-            states=self.states,
-            validations=self.validations,
+            _RENDERED[cache_key].add_results(state=self.states, validation=self.validations),
             machines=machines,
             request=Request(consent(*filter(None, self.accept.split(",")))),
         )
@@ -144,11 +142,16 @@ class FakeCluster:
 
     def render_file(self, name: str) -> str:
         return str(
-            next(text for path, text in self.build_cluster().configs["es1"]["files"].items() if path.endswith(name))
+            next(
+                text for path, text in self.build_cluster().nodes["es1"].config["files"].items() if path.endswith(name)
+            )
         )
 
     def render_settings(self) -> Data:
-        assert parse_settings(self.render_file("elasticsearch.yml")) == self.build_cluster().configs["es1"]["settings"]
+        assert (
+            parse_settings(self.render_file("elasticsearch.yml"))
+            == self.build_cluster().nodes["es1"].config["settings"]
+        )
         return dict(yaml.safe_load(self.render_file("elasticsearch.yml")))
 
     def plan(self) -> Plan:

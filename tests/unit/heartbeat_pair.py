@@ -108,7 +108,7 @@ class Pair:
 
     def render(self, host: str = "n1", file: str = "ha.cf") -> str:
         """Return the text of one file."""
-        return str(self.start_run().render().configs[host]["rendered"][file]["text"])
+        return str(self.start_run().render().nodes[host].config["rendered"][file]["text"])
 
     def build_cluster(self, **request: Any) -> AnyCluster:
         """Return what the step plan gets."""
@@ -119,16 +119,16 @@ class Pair:
             host: {
                 **UNCHANGED,
                 "is_running": self.states[host]["running"],
-                "files": read_files(config, is_planned=True),
+                "files": read_files(node.config, is_planned=True),
                 **self.validations[host],
             }
-            for host, config in cluster.configs.items()
+            for host, node in cluster.nodes.items()
         }
         machines = {
             host: {**build_machine(host, int(host[1:])), "interfaces": self.states[host]["interfaces"]}
-            for host in cluster.configs
+            for host in cluster.nodes
         }
-        return dataclasses.replace(cluster, validations=validations, machines=machines)
+        return dataclasses.replace(cluster.add_results(validation=validations), machines=machines)
 
     def decide(self, **request: Any) -> Decision:
         """Return what the next run, or a verb, would do and print."""
@@ -141,7 +141,7 @@ class Pair:
     def list_steps(self, **request: Any) -> list[tuple[str, str, str]]:
         """Return node, step and what clients will notice."""
         plan = self.plan(**request)
-        return [(step.node, step.action, step.clients) for step in (*plan.install_steps, *plan.steps)]
+        return [(step.node, step.action, step.clients) for step in (*plan.install_rows, *plan.rows)]
 
     def get_refusal(self, **request: Any) -> str:
         """Return why the next run is refused."""

@@ -98,12 +98,12 @@ class Group:
 
     def render(self, host: str = "n2") -> str:
         """Return the keepalived.conf of a host."""
-        return str(self.make_run().render().configs[host]["conf"]["content"])
+        return str(self.make_run().render().nodes[host].config["conf"]["content"])
 
     def start(self) -> Group:
         """Let all nodes run what the variables say. The first member is master."""
-        for name, config in self.make_run().render().configs.items():
-            self.run_file(name, config["conf"]["content"])
+        for name, node in self.make_run().render().nodes.items():
+            self.run_file(name, node.config["conf"]["content"])
         return self
 
     def run_file(self, name: str, content: str) -> None:
@@ -180,9 +180,9 @@ class Group:
     def build_cluster(self, **request: Any) -> Any:
         """Return the cluster as the step plan gets it."""
         cluster = self.make_run().render()
-        validations = {host: self._validate(host, config) for host, config in cluster.configs.items()}
+        validations = {host: self._validate(host, node.config) for host, node in cluster.nodes.items()}
         return dataclasses.replace(
-            cluster, states=self.read_states(), validations=validations, request=Request(**request)
+            cluster.add_results(state=self.read_states(), validation=validations), request=Request(**request)
         )
 
     def plan(self, *accepted: str, **request: Any) -> Plan:
@@ -195,7 +195,7 @@ class Group:
 
     def list_steps(self) -> list[tuple[str, str]]:
         """Return node and action of each step."""
-        return [(step.node, step.action) for step in self.plan().steps]
+        return [(step.node, step.action) for step in self.plan().rows]
 
     def get_error(self, **request: Any) -> str:
         """Return the refusal of the next run."""

@@ -12,7 +12,7 @@ import base64
 import copy
 import hashlib
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from functools import cache
 from typing import Any, Optional
 
@@ -148,7 +148,7 @@ class Simulator:
             )
             for host in params
         }
-        cluster = replace(cluster, values=values, configs=configs, validations=dict.fromkeys(params, NOTHING_PENDING))
+        cluster = cluster.add_results(values=values, config=configs, validation=dict.fromkeys(params, NOTHING_PENDING))
         check_files(cluster)
         return cluster
 
@@ -175,7 +175,7 @@ class Simulator:
         plan = self._plan(cluster)
         for phase, host in [(phase, host) for phase, hosts in plan.details["hosts"].items() for host in hosts][:steps]:
             self._apply(
-                phase, next(machine for machine in self.machines if machine.name == host), cluster.configs[host]
+                phase, next(machine for machine in self.machines if machine.name == host), cluster.nodes[host].config
             )
         return plan
 

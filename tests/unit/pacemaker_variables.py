@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import replace
 from pathlib import Path
 from typing import Any, Optional
 
@@ -21,7 +20,7 @@ from module_utils.systems.pacemaker.config.nodes import build_expectation
 from module_utils.systems.pacemaker.read.status import make_stopped_status
 from module_utils.systems.pacemaker.read.summary import summarize_cib
 from module_utils.systems.pacemaker.system import PACEMAKER
-from pipeline_run import PipelineRun, collection_errors
+from pipeline_run import PipelineRun, collect_configs, collection_errors
 
 # isort: split
 # pipeline_run has made the collection importable
@@ -102,7 +101,9 @@ class PacemakerRun(PipelineRun):
     def check(self) -> Any:
         """Return the rendered cluster after ``check_files``, whose warnings go into ``warnings``."""
         cluster = self.render()
-        self.warnings += check_files(replace(cluster, validations=dict.fromkeys(cluster.configs, NOTHING_PENDING)))
+        self.warnings += check_files(
+            cluster.add_results(validation=dict.fromkeys(collect_configs(cluster), NOTHING_PENDING))
+        )
         return cluster
 
 
@@ -127,4 +128,4 @@ def make_run(
 
 def render_text(count: int = 2, **variables: Any) -> str:
     """Return the corosync.conf of node1, after the rules have passed it."""
-    return str(make_run(count, **variables).check().configs["node1"]["corosync_conf"]["text"])
+    return str(make_run(count, **variables).check().nodes["node1"].config["corosync_conf"]["text"])

@@ -19,11 +19,11 @@ from typing import Any, Optional
 import jinja2
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.pipeline.errors import Cause, ValidationError, group_by_message
-from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.plan import Plan, describe_steps
 from module_utils.pipeline.planning.assessment import Decision, decide_plan
 from module_utils.pipeline.system import System
-from module_utils.pipeline.types import Cluster, Host, HostInput, Request
-from role_tasks import list_tasks
+from module_utils.pipeline.types import Cluster, Host, HostInput, Request, build_nodes
+from role_tasks import list_install_tasks, list_tasks
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -127,13 +127,32 @@ def _load_role(role: str) -> tuple[dict[str, Any], dict[str, Any]]:
 def decide(system: System[Any, Any, Any, Any, Any], cluster: AnyCluster) -> Decision:
     """Do what the action cluster_plan does. The machines are those of the states, unless the cluster has others."""
     machines = {host: state["machine"] for host, state in cluster.states.items() if "machine" in state}
-    errors = group_by_message({host: entry.get("errors", ()) for host, entry in cluster.validations.items()})
+    errors = group_by_message({host: node.validation.get("errors", ()) for host, node in cluster.validated.items()})
     decision = decide_plan(system, dataclasses.replace(cluster, machines=cluster.machines or machines), None, errors)
     # An empty plan is from a test that has replaced the planning.
     if cluster.request.verb != "uninstall" and decision.plan != Plan():
         # It fails if the task files of the role cannot carry out this plan.
         list_tasks(system.name, decision.plan, cluster.request.verb)
+        if not cluster.request.verb:
+            list_install_tasks(system.name, decision.plan)
     return decision
+
+
+def collect_configs(cluster: AnyCluster) -> dict[str, Any]:
+    """Return host -> its rendered files."""
+    return {host: node.config for host, node in cluster.nodes.items()}
+
+
+def list_turns(plan: Plan) -> list[str]:
+    """Return the name of each turn."""
+    return [turn["name"] for turn in describe_steps(plan.steps, {step.host for step in plan.steps})["turns"]]
+
+
+def collect_arguments(plan: Plan, phase: str) -> dict[str, Any]:
+    """Return host -> what its task gets in this phase. Of several turns, the last one counts."""
+    data = describe_steps(plan.steps, dict.fromkeys(step.host for step in plan.steps))
+    parts = [data["steps"], *(turn["steps"] for turn in data["turns"])]
+    return {host: steps[phase] for part in parts for host, steps in part.items() if phase in steps}
 
 
 def list_messages(decision: Decision) -> list[str]:
@@ -229,9 +248,14 @@ class PipelineRun:
         """Return the cluster with params, states and values."""
         params = self._for_each_host(self.parse_params)
         cluster: AnyCluster = Cluster(
-            next(iter(params.values()))["members"], params, self.states, inventory=self.inventory, request=self.request
+            next(iter(params.values()))["members"],
+            build_nodes(params, self.states),
+            inventory=self.inventory,
+            request=self.request,
         )
-        return dataclasses.replace(cluster, values=to_builtin(self.system.compute_values(cluster)), inventory={})
+        return dataclasses.replace(
+            cluster.add_results(values=to_builtin(self.system.compute_values(cluster))), inventory={}
+        )
 
     def render(self) -> AnyCluster:
         """Return the cluster with its configs. The rules have not seen them yet."""
@@ -262,16 +286,16 @@ class PipelineRun:
                     return _compute_once(inputs, lambda: renderer(template, computed, path))
 
             config = self.system.render_config(
-                Host(cluster.params[host], self.states[host], cluster.values[host]), render
+                Host(cluster.nodes[host].params, self.states[host], cluster.nodes[host].values), render
             )
             self.warnings += renderer.warnings
             return to_builtin(config)
 
-        return dataclasses.replace(cluster, configs=self._for_each_host(render_host))
+        return cluster.add_results(config=self._for_each_host(render_host))
 
     def plan(self, validations: ByHost, **fields: Any) -> Decision:
         """Return the plan of the run or of its verb, by the rules and the policy. ``fields`` are those of a Cluster."""
-        return decide(self.system, dataclasses.replace(self.render(), validations=validations, **fields))
+        return decide(self.system, dataclasses.replace(self.render().add_results(validation=validations), **fields))
 
     def _for_each_host(self, step: Any) -> dict[str, Any]:
         results = {}

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import contextlib
-import dataclasses
 from collections.abc import Iterator, Mapping
 from typing import Any
 from unittest import mock
@@ -120,8 +119,8 @@ class Servers:
         self.cluster = make_run(**{"password": PASSWORD, **variables}).render()
         self.by_name = {
             f"{host}:{files['port']}": Server(f"{host}:{files['port']}", files, nodes)
-            for host, config in self.cluster.configs.items()
-            for files in config["instances"]
+            for host, node in self.cluster.nodes.items()
+            for files in node.config["instances"]
         }
         #: function of the module ``settings`` -> its result
         self.disk: dict[str, Any] = {
@@ -185,11 +184,11 @@ class Servers:
     def read(self, **changes: Any) -> Any:
         """Return the cluster with the states that verify reads, and with nothing to change."""
         states = {}
-        connection = self.cluster.values["n1"]["connection"]
+        connection = self.cluster.nodes["n1"].values["connection"]
         down = [name for name, server in self.by_name.items() if server.is_by_hand]
         nodes = [{**node, "is_down": node["name"] in down} for node in connection["nodes"]]
-        for host, params in self.cluster.params.items():
-            arguments = REDIS_CLUSTER.build_state_arguments(StateQuery(params, mock.Mock(), host, []))
+        for host, node in self.cluster.nodes.items():
+            arguments = REDIS_CLUSTER.build_state_arguments(StateQuery(node.params, mock.Mock(), host, []))
             arguments = {
                 **arguments,
                 **connection,
@@ -201,12 +200,12 @@ class Servers:
             with self._play_machine(host):
                 states[host] = self._finish(host, state.read_state(self.node, arguments))
         validations = {host: make_validation(instances={"7000": dict(UNCHANGED)}) for host in states}
-        return dataclasses.replace(self.cluster, states=states, validations=validations)
+        return self.cluster.add_results(state=states, validation=validations)
 
     def survey(self) -> dict[str, Any]:
         """Return the states that a check-up reads, in which no node asks another."""
         states = {}
-        for host in self.cluster.params:
+        for host in self.cluster.nodes:
             with self._play_machine(host):
                 instances = {
                     str(server.port): instance.read_instance(self.node, server, NODE_PARTS, keeps_gossip=True)

@@ -103,13 +103,13 @@ def check_run(run: PipelineRun) -> Any:
     validations = {host: make_validation() for host in run.hosts}
     system = dataclasses.replace(REDIS_CLUSTER, plan_change=lambda _cluster: Plan())
     request = Request(consent(*(rule.name for rule in system.rules)))
-    decide(system, dataclasses.replace(cluster, validations=validations, request=request))
+    decide(system, dataclasses.replace(cluster.add_results(validation=validations), request=request))
     return cluster
 
 
 def render_node(**variables: Any) -> Any:
     """Return the config of n1, after the rules have passed it."""
-    return check_run(make_run(**variables)).configs["n1"]
+    return check_run(make_run(**variables)).nodes["n1"].config
 
 
 def render_config(**variables: Any) -> Config:

@@ -72,7 +72,7 @@ class _Node(NamedTuple):
 def _build_heartbeat(directory: Path, _is_down: bool) -> list[_Node]:
     cluster = heartbeat.build_sound(directory).cluster
     variables = {"vip_groups": [{**GROUP, "services": ["nginx"]}]}
-    return [_Node(variables, state, cluster.validations[host], _RELOAD) for host, state in cluster.states.items()]
+    return [_Node(variables, state, cluster.nodes[host].validation, _RELOAD) for host, state in cluster.states.items()]
 
 
 def _build_keepalived(_directory: Path, _is_down: bool) -> list[_Node]:
@@ -80,7 +80,9 @@ def _build_keepalived(_directory: Path, _is_down: bool) -> list[_Node]:
     group.states["n1"]["offers"] = [{**heartbeat.OFFER, "name": "web"}]
     cluster = group.build_cluster()
     change = {**_RELOAD, "needs_backup": False}
-    return [_Node(group.variables, state, cluster.validations[host], change) for host, state in cluster.states.items()]
+    return [
+        _Node(group.variables, state, cluster.nodes[host].validation, change) for host, state in cluster.states.items()
+    ]
 
 
 def _build_pacemaker(directory: Path, _is_down: bool) -> list[_Node]:
@@ -88,9 +90,9 @@ def _build_pacemaker(directory: Path, _is_down: bool) -> list[_Node]:
     cluster.states["node1"]["offers"] = [{**heartbeat.OFFER, "name": "web", "addresses": [pacemaker.VIP]}]
     return [
         _Node(
-            {**pacemaker.VARIABLES, "cluster_name": "lab", "addresses": cluster.params[host]["addresses"]},
+            {**pacemaker.VARIABLES, "cluster_name": "lab", "addresses": cluster.nodes[host].params["addresses"]},
             state,
-            cluster.validations[host],
+            cluster.nodes[host].validation,
             {"drop_ins_differ": True},
         )
         for host, state in cluster.states.items()
@@ -151,8 +153,8 @@ def _update_corosync_files(hosts: Mapping[str, StandIn]) -> None:
     states = {name: host.results["pacemaker_info"] for name, host in hosts.items()}
     files = {name: {"/etc/corosync/authkey": b"k" * 256} for name in hosts}
     run = PipelineRun(PACEMAKER, {name: host.variables for name, host in hosts.items()}, states, node_files=files)
-    for name, config in run.render().configs.items():
-        text = config["corosync_conf"]["content"]
+    for name, node in run.render().nodes.items():
+        text = node.config["corosync_conf"]["content"]
         states[name]["corosync"]["file"] = summarize_file(text, hashlib.sha256(text.encode()).hexdigest())
 
 

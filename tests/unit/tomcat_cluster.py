@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import dataclasses
 from collections.abc import Mapping, Sequence
 from typing import Any, Optional
 
@@ -19,7 +18,7 @@ from module_utils.pipeline.refusal import RefusalError, Verdict
 from module_utils.systems.tomcat.config.catalina.encryption import format_key_file
 from module_utils.systems.tomcat.config.mod_jk.parser import ParsedBalancer, parse_rendered
 from module_utils.systems.tomcat.system import TOMCAT
-from pipeline_run import AnyCluster, PipelineRun
+from pipeline_run import AnyCluster, PipelineRun, collect_configs
 
 Hosts = Mapping[str, Mapping[str, Any]]
 TWO: Hosts = {"app1": {"address": "192.0.2.1"}, "app2": {"address": "192.0.2.2"}}
@@ -109,7 +108,7 @@ def make_run(
 def judge_files(run: PipelineRun, accept: Sequence[str] = ()) -> tuple[AnyCluster, Verdict, list[str]]:
     """Return a new cluster, what the rules say of its files, and the other warnings. Raises ValidationError."""
     cluster = run.render()
-    cluster = dataclasses.replace(cluster, validations=dict.fromkeys(cluster.configs, UNCHANGED))
+    cluster = cluster.add_results(validation=dict.fromkeys(collect_configs(cluster), UNCHANGED))
     facts = collect_planned_facts(TOMCAT, cluster)
     list_findings(TOMCAT.rules, facts)
     verdict = judge_plan(apply_rules(TOMCAT.rules, facts), Results(), [], Acceptance(accept))
@@ -137,11 +136,11 @@ def list_warnings(hosts: Hosts = TWO, **arguments: Any) -> list[str]:
 
 
 def get_instance(cluster: AnyCluster, host: str = "app1", name: str = "main") -> dict[str, Any]:
-    return dict(cluster.configs[host]["tomcat"]["instances"][name])
+    return dict(cluster.nodes[host].config["tomcat"]["instances"][name])
 
 
 def parse_balancer(cluster: AnyCluster, step: int = 0) -> ParsedBalancer:
-    return parse_rendered(cluster.configs["lb"]["balancer"]["steps"][step])
+    return parse_rendered(cluster.nodes["lb"].config["balancer"]["steps"][step])
 
 
 def get_workers(cluster: AnyCluster) -> dict[str, dict[str, str]]:

@@ -31,7 +31,7 @@ def make_inventory(numbers: str, **variables: Any) -> Inventory:
 
 
 def list_instances(cluster: Any) -> dict[str, Any]:
-    tomcats = {host: config["tomcat"] for host, config in cluster.configs.items() if config["tomcat"]}
+    tomcats = {host: node.config["tomcat"] for host, node in cluster.nodes.items() if node.config["tomcat"]}
     return {f"{host}/{name}": config for host in tomcats for name, config in tomcats[host]["instances"].items()}
 
 
@@ -44,7 +44,7 @@ class ClusterModel:
         #: host -> the key in its file, or ''
         self.keys = {name.partition("/")[0]: self.get_key(name) for name in self.running}
         self.sick = sick or {}
-        self.expected = {host: config["expected"] for host, config in self.cluster.configs.items()}
+        self.expected = {host: node.config["expected"] for host, node in self.cluster.nodes.items()}
         self.recorded = self.expected["lb"]["tomcats"]
         #: worker -> the activation that an operator has given it
         self.switched: dict[str, str] = {}
@@ -52,12 +52,12 @@ class ClusterModel:
         self.load(0)
 
     def load(self, step: int) -> None:
-        self.files = self.cluster.configs["lb"]["balancer"]["steps"][step]
+        self.files = self.cluster.nodes["lb"].config["balancer"]["steps"][step]
         self.balancer = parse_rendered(self.files)
         self.drained = []
 
     def get_key(self, name: str) -> str:
-        return str(self.cluster.configs[name.partition("/")[0]]["tomcat"]["replication_key"])
+        return str(self.cluster.nodes[name.partition("/")[0]].config["tomcat"]["replication_key"])
 
     def server(self, name: str) -> Any:
         return parse_server_once(self.running[name]["server_xml"]["text"])
@@ -123,7 +123,8 @@ class ClusterModel:
             run, request=dataclasses.replace(request or Request(), acceptance=consent(*accept))
         ).render()
         validations = {}
-        for host, config in cluster.configs.items():
+        for host, node in cluster.nodes.items():
+            config = node.config
             changing = [
                 name.partition("/")[2]
                 for name, instance in list_instances(cluster).items()
@@ -143,7 +144,7 @@ class ClusterModel:
                 if differs
                 else [],
             }
-        self.cluster = dataclasses.replace(cluster, validations=validations)
+        self.cluster = cluster.add_results(validation=validations)
         return decide(TOMCAT, self.cluster).plan
 
     def compare(self, cluster: Any, name: str) -> list[str]:

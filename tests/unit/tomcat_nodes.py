@@ -107,7 +107,7 @@ class Nodes:
         )
         self.variables = run.hosts
         self.cluster = run.render()
-        self.expected = {host: config["expected"] for host, config in self.cluster.configs.items()}
+        self.expected = {host: node.config["expected"] for host, node in self.cluster.nodes.items()}
         for host in tomcats:
             self._install_tomcat(host)
         for host in balancers:
@@ -119,7 +119,7 @@ class Nodes:
         return Path(path)
 
     def _install_tomcat(self, host: str) -> None:
-        config = self.cluster.configs[host]["tomcat"]
+        config = self.cluster.nodes[host].config["tomcat"]
         instance = config["instances"]["main"]
         for file in (instance["server_xml"], instance["environment"], *instance["contexts"].values()):
             self._write(file["path"], file["content"])
@@ -130,7 +130,7 @@ class Nodes:
         self.write_members(host, f"pid {{}}\nkey {KEY}\n{members}")
 
     def _install_apache(self, host: str) -> None:
-        config = self.cluster.configs[host]["balancer"]
+        config = self.cluster.nodes[host].config["balancer"]
         files = config["steps"][0]
         included = [files["load"], files["conf"], *files["sites"]]
         for file in (*included, files["workers"], files["uri_map"]):
@@ -148,7 +148,7 @@ class Nodes:
     def _run(self, host: str, command: Sequence[str]) -> tuple[int, str, str]:
         if command[0] == "journalctl":
             return 0, self.log, ""
-        is_tomcat = bool(self.cluster.configs[host]["tomcat"])
+        is_tomcat = bool(self.cluster.nodes[host].config["tomcat"])
         unit = "steadfast-tomcat@main.service" if is_tomcat else "apache2.service"
         if list(command[:2]) != ["systemctl", "show"] or command[2][:6] != unit[:6] or not self.expected[host]:
             return 0, "", ""
@@ -167,7 +167,9 @@ class Nodes:
 
     def _ping(self, reader: str, address: str, _port: int, timeout: float = 0) -> None:
         answering = [self.addresses[host] for host in self.addresses if self._is_up(host) and host not in self.hanging]
-        is_closed = self.has_firewall and self.cluster.configs[reader]["tomcat"] and address != self.addresses[reader]
+        is_closed = (
+            self.has_firewall and self.cluster.nodes[reader].config["tomcat"] and address != self.addresses[reader]
+        )
         if address not in answering or is_closed:
             raise ajp.AjpError("timed out")
 
@@ -188,7 +190,7 @@ class Nodes:
     def _read_members(self, host: str, _url: str) -> Optional[list[status.BalancerMember]]:
         if not self._is_up(host) or host in self.hanging:
             return None
-        file = parse_live_files(self.cluster.configs[host]["balancer"]["layout"]).workers
+        file = parse_live_files(self.cluster.nodes[host].config["balancer"]["layout"]).workers
         members = [
             status.BalancerMember(name, pool.name, "OK", file.workers[name].activation, 0, 0, 0, 0)
             for pool in file.workers.values()
@@ -226,4 +228,4 @@ class Nodes:
     def build_cluster(self) -> AnyCluster:
         """Return the cluster as the step plan gets it."""
         validations = dict.fromkeys(self.machines, UNCHANGED)
-        return dataclasses.replace(self.cluster, states=self.read_states(), validations=validations)
+        return self.cluster.add_results(state=self.read_states(), validation=validations)

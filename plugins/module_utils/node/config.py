@@ -25,7 +25,6 @@ _SECRET_KEYWORDS = (r"[\w-]*(?:psk|password|passphrase|-key\d?)",)
 def render_config(host: NodeHost) -> Config:
     """Return the changes of one node. Raises ValidationError."""
     changes = _find_changes(host)
-    ordinary = [name for name in changes if name not in ("network", "last")]
     files = {path: text for change in changes.values() for path, text in change.files.items()}
     diffs = [
         diff_texts(path, host.state["files"].get(path, ""), text, _SECRET_KEYWORDS) for path, text in files.items()
@@ -35,9 +34,6 @@ def render_config(host: NodeHost) -> Config:
     return {
         "changes": {name: _to_planned(name, change, host) for name, change in changes.items()},
         "packages": sorted({package for change in changes.values() for package in change.packages}),
-        "install": [name for name in ordinary if changes[name].packages],
-        "early": [name for name in ordinary if changes[name].is_early],
-        "apply": ordinary,
         "diffs": [diff for diff in diffs if diff],
         "probes": host.values["probes"],
         "host": name_of_host,

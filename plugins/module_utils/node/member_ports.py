@@ -23,8 +23,9 @@ _ANY_SOURCE = {4: "0.0.0.0/0", 6: "::/0"}
 
 def choose_closed(cluster: NodeCluster, host: str) -> list[str]:
     """Return the names of the openings of this play that only the members may use."""
-    params = cluster.params[host]
-    state = cluster.states[host]
+    node = cluster.nodes[host]
+    params = node.params
+    state = node.state
     if params["manage_firewall"] is False or state["is_nft_refused"]:
         return []
     # Without sources, the inventory does not say who needs the port: AJP may have balancers that it does not list.
@@ -40,8 +41,8 @@ def choose_closed(cluster: NodeCluster, host: str) -> list[str]:
 
 def build_guards(cluster: NodeCluster, host: str, closed: Collection[str]) -> dict[str, PortGuard]:
     """Return the guards of the closed openings, by their names. Raises ValidationError."""
-    params = cluster.params[host]
-    peers = [cluster.params[name] for name in params["members"] if name in cluster.params]
+    params = cluster.nodes[host].params
+    peers = [cluster.nodes[name].params for name in params["members"] if name in cluster.nodes]
 
     def has_no_clients(ports: str) -> bool:
         return not any(is_in_ranges(port, [ports]) for port in params["client_ports"])
@@ -76,24 +77,25 @@ def keeps_closed_ports(params: Params, state: State) -> bool:
 
 
 def _is_cluster_closed(cluster: NodeCluster, host: str, system: str) -> bool:
-    names = set(cluster.params[host]["member_ports"][system]["openings"])
-    if names & _list_closed_names(cluster.states[host]):
+    node = cluster.nodes[host]
+    names = set(node.params["member_ports"][system]["openings"])
+    if names & _list_closed_names(node.state):
         return True
     peers = list(_list_existing_members(cluster, host, system))
     if host in peers:
         # What an operator has set for one node does not spread to others that run.
-        peers = [peer for peer in peers if cluster.params[peer]["manage_firewall"] is None]
-    return not peers or any(names & _list_closed_names(cluster.states[peer]) for peer in peers)
+        peers = [peer for peer in peers if cluster.nodes[peer].params["manage_firewall"] is None]
+    return not peers or any(names & _list_closed_names(cluster.nodes[peer].state) for peer in peers)
 
 
 def _list_existing_members(cluster: NodeCluster, host: str, system: str) -> Iterator[str]:
     """Yield the members that have the role's files, or a daemon that was started in another way."""
-    for name in cluster.params[host]["members"]:
-        params = cluster.params.get(name)
-        if params is None or system not in params["member_ports"]:
+    for name in cluster.nodes[host].params["members"]:
+        if name not in cluster.nodes or system not in cluster.nodes[name].params["member_ports"]:
             continue
+        params = cluster.nodes[name].params
         ports = params["member_ports"][system]
-        state = cluster.states[name]
+        state = cluster.nodes[name].state
         if ports["files"] in state["member_files"]:
             yield name
             continue

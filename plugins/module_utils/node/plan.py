@@ -4,119 +4,118 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Iterator
+from dataclasses import replace
 from typing import TypedDict
 
 from ..host.availability import PackageRequest, build_request
 from ..pipeline.errors import shorten_reasons
-from ..pipeline.plan import Plan, Step
+from ..pipeline.plan import BasePhase, Plan, Step
 from . import health
 from .prerequisites.clock import compare_clocks
 from .prerequisites.table import UNRECORDED
 from .risks import find_risks
-from .state_types import PlannedChange
-from .types import Config, NodeCluster, Params
+from .types import Config, NodeCluster, Params, State
 
 #: A change of these needs no health check afterwards.
 _WITHOUT_HEALTH_CHECK = (*UNRECORDED, "hostname", "hosts", "ssh", "needrestart", "needs")
 
 
-class Details(TypedDict):
-    """What the task files read as ``__cluster_plan.node``."""
+class Phase(BasePhase):
+    """The phases of the settings and the chores, in their order."""
 
-    #: the prerequisites that change on any host
-    pending: list[str]
-    #: the hosts whose network changes
-    new_networks: list[str]
-    #: whether any host needs a package. That can bring files which other steps change, so the nodes are read again.
-    installs: bool
-    #: whether other steps need the result of an early one
-    has_early_steps: bool
-    #: whether the facts of Ansible are out of date afterwards
-    changes_facts: bool
-    checks_health: bool
+    NETWORK = "node_network"
+    PACKAGES = "node_packages", "install"
+    #: The package archive may be reached by a new network only. Then the packages come after that change.
+    LATE_PACKAGES = "node_packages"
+    #: Other steps need the result, so the nodes are read again after it.
+    EARLY = "node_early"
+    SETTINGS = "node_settings"
+    #: when the daemons have changed
+    LAST = "node_last"
 
 
-def summarize_changes(cluster: NodeCluster) -> Details:
-    """Return which kinds of work the nodes need."""
-    configs = cluster.configs
-    pending = sorted({name for config in configs.values() for name in config["changes"]})
-    is_unhealthy = not pending and health.find_fatal_problems(_select_states(cluster))
-    return Details(
-        pending=pending,
-        new_networks=[host for host, config in configs.items() if "network" in config["changes"]],
-        installs=any(config["packages"] for config in configs.values()),
-        has_early_steps=any(config["early"] for config in configs.values()),
-        changes_facts="network" in pending or "hostname" in pending,
-        checks_health=bool(set(pending) - set(_WITHOUT_HEALTH_CHECK) or is_unhealthy),
-    )
+class Changes(TypedDict, total=False):
+    """The arguments of a step."""
+
+    #: keys of ``Config.changes``
+    changes: list[str]
+    #: only for packages
+    packages: list[str]
+
+
+def list_changing(cluster: NodeCluster) -> list[str]:
+    """Return the prerequisites that change on any host."""
+    return sorted({name for node in cluster.rendered.values() for name in node.config["changes"]})
+
+
+def _needs_health_check(cluster: NodeCluster) -> bool:
+    """Return whether the run ends with a check of the prerequisites."""
+    if changing := list_changing(cluster):
+        return not set(changing) <= set(_WITHOUT_HEALTH_CHECK)
+    return bool(health.find_fatal_problems(_select_states(cluster)))
 
 
 def plan_change(cluster: NodeCluster) -> Plan:
-    """Return what the run does on these hosts, but for ``list_last_steps``."""
-    details = summarize_changes(cluster)
-    install_steps = [
-        Step(host, f"install {', '.join(config['packages'])}", _explain_packages(config))
-        for host, config in cluster.configs.items()
-        if config["packages"]
+    """Return what the run does on these hosts."""
+    changing = list_changing(cluster)
+    configs = {host: node.config for host, node in cluster.rendered.items()}
+    package_phase = Phase.LATE_PACKAGES if "network" in changing else Phase.PACKAGES
+    steps = [
+        step
+        for node in cluster.rendered.values()
+        for step in _plan_host(node.host, node.config, node.state, package_phase)
     ]
-    steps = _list_steps(cluster, lambda change: change["prerequisite"] != "last")
-    # The package archive may be reached by the new network only. Then the packages come after it.
-    if details["new_networks"]:
-        install_steps = []
+    steps += [
+        _describe_change(Phase.LAST, host, config, "last")
+        for host, config in configs.items()
+        if "last" in config["changes"]
+    ]
     warnings = []
-    if not details["checks_health"]:
+    checks_health = _needs_health_check(cluster)
+    if not checks_health:
         states = _select_states(cluster)
-        warnings = compare_clocks(states) if details["pending"] else health.find_problems(states, cluster.params)
-    return Plan(
-        install_steps=install_steps,
-        steps=_drop_repeated(cluster, steps, bool(install_steps)),
-        warnings=warnings,
-        findings=find_risks(cluster),
-        ends_with_health=False,
-    )
+        params = {host: node.params for host, node in cluster.nodes.items()}
+        warnings = compare_clocks(states) if changing else health.find_problems(states, params)
+    return Plan(steps=steps, warnings=warnings, findings=find_risks(cluster), ends_with_health=checks_health)
 
 
-def list_first_steps(cluster: NodeCluster) -> list[Step]:
-    """Return the steps beside the packages after which the nodes are read again."""
-    installs = any(config["packages"] for config in cluster.configs.values())
-    return _list_steps(cluster, lambda change: bool(change["guard"]) or (change["is_early"] and not installs))
+def list_first_steps(plan: Plan) -> list[Step]:
+    """Return the steps after which the nodes are read again for the first time."""
+    installs = any(step.phase.key == Phase.PACKAGES.key for step in plan.steps)
+    phases = (Phase.NETWORK, Phase.PACKAGES, Phase.LATE_PACKAGES) if installs else (Phase.NETWORK, Phase.EARLY)
+    return [step for step in plan.steps if step.phase in phases]
 
 
-def list_last_steps(cluster: NodeCluster) -> list[Step]:
-    """Return the steps that wait until the daemons have changed."""
-    return _list_steps(cluster, lambda change: change["prerequisite"] == "last")
+def _plan_host(host: str, config: Config, state: State, package_phase: Phase) -> Iterator[Step]:
+    """Yield the steps of one host, but for the last one."""
+    changes = config["changes"]
+    if "network" in changes:
+        yield _describe_change(Phase.NETWORK, host, config, "network")
+    names = [name for name in changes if name not in ("network", "last")]
+    if config["packages"]:
+        needing = [name for name in names if changes[name]["packages"]]
+        reasons = ["in node_packages" if name == "packages" else "needed by the steps below" for name in needing]
+        arguments = Changes(packages=config["packages"], changes=[name for name in needing if name != "firewall"])
+        action = f"install {', '.join(config['packages'])}"
+        yield Step(package_phase, host, action, ", or ".join(dict.fromkeys(reasons)), arguments=arguments)
+        # The step above names them. The plan after it records them.
+        names = [name for name in names if name != "packages" or name not in needing]
+    for name in sorted(names, key=lambda name: not changes[name]["is_early"]):
+        step = _describe_change(Phase.EARLY if changes[name]["is_early"] else Phase.SETTINGS, host, config, name)
+        if name == "packages" and state["record"].get(name, {}).get("is_open"):
+            step = replace(step, action="record the installed packages", reason="verify checks them from now on")
+        yield step
+
+
+def _describe_change(phase: Phase, host: str, config: Config, name: str) -> Step:
+    change = config["changes"][name]
+    reason = shorten_reasons(change["reasons"])
+    return Step(phase, host, change["action"], reason, change["clients"], arguments=Changes(changes=[name]))
 
 
 def _select_states(cluster: NodeCluster) -> health.States:
-    return {host: health.restrict(cluster.states[host], cluster.params[host]["scope"]) for host in cluster.configs}
-
-
-def _drop_repeated(cluster: NodeCluster, steps: list[Step], has_install_steps: bool) -> list[Step]:
-    """Leave out ``node_packages`` where an install step names them, or has just installed them."""
-    repeated = []
-    for host, config in cluster.configs.items():
-        change = config["changes"].get("packages")
-        has_begun = cluster.states[host]["record"].get("packages", {}).get("is_open")
-        if change and (has_install_steps if change["packages"] else has_begun):
-            repeated.append((host, change["action"]))
-    return [step for step in steps if (step.node, step.action) not in repeated]
-
-
-def _explain_packages(config: Config) -> str:
-    reasons = ["in node_packages" if name == "packages" else "needed by the steps below" for name in config["install"]]
-    return ", or ".join(dict.fromkeys(reasons))
-
-
-def _list_steps(cluster: NodeCluster, is_included: Callable[[PlannedChange], bool]) -> list[Step]:
-    return [
-        Step(host, change["action"], shorten_reasons(change["reasons"]), change["clients"])
-        for host, config in cluster.configs.items()
-        for change in sorted(
-            config["changes"].values(), key=lambda change: (not change["guard"], not change["is_early"])
-        )
-        if is_included(change)
-    ]
+    return {host: health.restrict(node.state, node.params["scope"]) for host, node in cluster.rendered.items()}
 
 
 def list_packages(params: Params, config: Config) -> list[PackageRequest]:

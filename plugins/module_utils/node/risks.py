@@ -22,7 +22,9 @@ def find_risks(cluster: NodeCluster) -> list[Finding]:
     """Return findings that a plan only warns of."""
     # The rules of a system name the faults that its members share.
     groups = {
-        frozenset(cluster.params[host]["members"]) for host in cluster.members if not cluster.params[host]["clusters"]
+        frozenset(cluster.nodes[host].params["members"])
+        for host in cluster.members
+        if not cluster.nodes[host].params["clusters"]
     }
     largest = sorted(sorted(group) for group in groups if not any(group < other for other in groups))
     shared = [finding for members in largest for finding in _check_members(cluster, members)]
@@ -35,7 +37,7 @@ def _check_members(cluster: NodeCluster, members: list[str]) -> list[Finding]:
     update_times = {
         host: "the default"
         for host, state in states.items()
-        if state["has_automatic_updates"] and not cluster.params[host]["stagger_updates"]
+        if state["has_automatic_updates"] and not cluster.nodes[host].params["stagger_updates"]
     }
     return [
         *map(machines.ONE_MACHINE.complete, machines.find_shared_machines(physical_ids)),
@@ -45,19 +47,19 @@ def _check_members(cluster: NodeCluster, members: list[str]) -> list[Finding]:
 
 def _check_hosts_file(cluster: NodeCluster) -> Iterator[Finding]:
     """Once the block is written, the rules of a system name this."""
-    for host, config in cluster.configs.items():
-        if not cluster.states[host]["is_hosts_file_rewritten"]:
+    for host, node in cluster.rendered.items():
+        if not node.state["is_hosts_file_rewritten"]:
             continue
-        rows = cluster.values[host]["wanted"].get("hosts", {}).get("rows")
-        if rows and ("hosts" in config["changes"] or not cluster.params[host]["clusters"]):
+        rows = node.values["wanted"].get("hosts", {}).get("rows")
+        if rows and ("hosts" in node.config["changes"] or not node.params["clusters"]):
             names = sorted({row.split()[1] for row in rows})
             yield other_owners.HOSTS_FILE_REWRITTEN.complete(other_owners.describe_lost_names(host, names))
 
 
 def _check_client_sources(cluster: NodeCluster) -> Iterator[Finding]:
     for host in cluster.members:
-        params = cluster.params[host]
-        firewall = cluster.states[host]["host_firewall"]
+        params = cluster.nodes[host].params
+        firewall = cluster.nodes[host].state["host_firewall"]
         if firewall["name"] and not all(is_named(port, firewall) for port in params["client_ports"]):
             for system in params["systems_without_clients"]:
                 remedy = f"Name their networks in {system}_client_sources"
@@ -67,11 +69,11 @@ def _check_client_sources(cluster: NodeCluster) -> Iterator[Finding]:
 def _check_qnetd(cluster: NodeCluster) -> Iterator[Finding]:
     """The host of qnetd has no other plan that could say this. This role does not start qnetd, so it only warns."""
     [rule] = build_rules([QNETD])
-    for host, config in cluster.configs.items():
-        declared = [opening for opening in cluster.params[host]["system_openings"] if opening["name"] == "qnetd"]
+    for host, node in cluster.rendered.items():
+        declared = [opening for opening in node.params["system_openings"] if opening["name"] == "qnetd"]
         resolved = resolve_openings([{**opening, "from": []} for opening in declared], {})
         for port in [f"tcp/{number}" for opening in resolved for number in opening["ports"]]:
-            verdict = judge_exposure(QNETD.expose(port, ["*"])[0], cluster.states[host], config)
+            verdict = judge_exposure(QNETD.expose(port, ["*"])[0], node.state, node.config)
             for outcome in judge_port(host, port, verdict):
                 finding = outcome if isinstance(outcome, Finding) else Finding(host, outcome.reason, level="medium")
                 yield rule.complete(replace(finding, refusal="never"))

@@ -237,10 +237,6 @@ class Config(TypedDict):
     #: by prerequisite, in their order. ``last`` is the change of the firewall when the daemons have changed.
     changes: dict[str, PlannedChange]
     packages: list[str]
-    #: the prerequisites of the task files install, early and apply
-    install: list[str]
-    early: list[str]
-    apply: list[str]
     diffs: list[str]
     probes: list[Probe]
     host: str

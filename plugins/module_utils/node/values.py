@@ -30,7 +30,7 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
     errors: dict[str, list[str]] = {}
     for host in cluster.members:
         peers = _get_members(cluster, host)
-        scope = cluster.params[host]["scope"]
+        scope = cluster.nodes[host].params["scope"]
         errors[host] = _check_members_agree(cluster, host) if does_chores(scope) else []
         try:
             wanted = _compute_settings(cluster, host)
@@ -40,12 +40,12 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
         except ValidationError as error:
             errors[host] += error.messages
             continue
-        recorded_disks = [get_recorded(cluster.states[peer]).get("disks", {}).get("names", {}) for peer in peers]
+        recorded_disks = [get_recorded(cluster.nodes[peer].state).get("disks", {}).get("names", {}) for peer in peers]
         values[host] = {
             "wanted": wanted,
             "kept": [
                 *(name for name in (*CHORES, *SETTINGS) if name not in scope),
-                *_list_kept(cluster.params[host], cluster.states[host]),
+                *_list_kept(cluster.nodes[host].params, cluster.nodes[host].state),
             ],
             "peer_addresses": [
                 ip for peer, params in peers.items() if peer != host for ip in _list_declared_addresses(params)
@@ -59,8 +59,9 @@ def compute_values(cluster: NodeCluster) -> dict[str, Values]:
 
 
 def _compute_settings(cluster: NodeCluster, host: str) -> Wanted:
-    params = cluster.params[host]
-    state = cluster.states[host]
+    node = cluster.nodes[host]
+    params = node.params
+    state = node.state
     wanted = _merge_needs(params, state) if "needs" in params["scope"] else {}
     if "hosts" in params["scope"] and (
         params["manage_hosts"] or (params["manage_hosts"] is None and _needs_hosts_file(cluster, host))
@@ -77,10 +78,11 @@ def _compute_settings(cluster: NodeCluster, host: str) -> Wanted:
 
 
 def _compute_chores(cluster: NodeCluster, host: str) -> Wanted:
-    params = cluster.params[host]
+    node = cluster.nodes[host]
+    params = node.params
     wanted: Wanted = {}
     if params["networks"]:
-        manager = networks.choose_manager(params["network_manager"], cluster.states[host])
+        manager = networks.choose_manager(params["network_manager"], node.state)
         wanted["network"] = {"manager": manager, "networks": params["networks"]}
     if params["manage_hostname"]:
         wanted["hostname"] = {"name": params["name"]}
@@ -102,8 +104,9 @@ def _compute_chores(cluster: NodeCluster, host: str) -> Wanted:
 
 def _needs_hosts_file(cluster: NodeCluster, host: str) -> bool:
     """Return whether a host has our block, or needs a name that the block would correct. An alias is a request."""
-    params = cluster.params[host]
-    state = cluster.states[host]
+    node = cluster.nodes[host]
+    params = node.params
+    state = node.state
     if "hosts" in state["record"] or split_block(state["files"].get(layout.HOSTS, ""))[1]:
         return True
     resolved = state.get("resolved_names", {})
@@ -114,7 +117,7 @@ def _needs_hosts_file(cluster: NodeCluster, host: str) -> bool:
         return True
     needed = {name for peer in peers.values() for name in peer["needed_names"]}
     for member, peer in peers.items():
-        local = {*cluster.states[member].get("local_addresses", ()), *_list_sources(cluster, member)}
+        local = {*cluster.nodes[member].state.get("local_addresses", ()), *_list_sources(cluster, member)}
         for name in needed.intersection(hosts.list_names(peer), resolved) - {"localhost"}:
             if local.isdisjoint(resolved[name]) or any(map(is_loopback, resolved[name])):
                 return True
@@ -134,7 +137,7 @@ def _list_kept(params: Params, state: State) -> list[str]:
 
 def _get_members(cluster: NodeCluster, host: str) -> dict[str, Params]:
     """Return the params of this host's members, its own included, as far as they are in this run."""
-    return {name: cluster.params[name] for name in cluster.params[host]["members"] if name in cluster.params}
+    return {name: cluster.nodes[name].params for name in cluster.nodes[host].params["members"] if name in cluster.nodes}
 
 
 def _list_ips(entries: Iterable[Network]) -> list[str]:
@@ -149,24 +152,26 @@ def _list_declared_addresses(params: Params) -> list[str]:
 
 def _list_addresses(cluster: NodeCluster, host: str, more: Iterable[str] = ()) -> list[str]:
     """Return the addresses of a node. The list is the same before and after a network change."""
-    declared = _list_declared_addresses(cluster.params[host])
-    earlier = _list_ips(get_recorded(cluster.states[host]).get("network", {}).get("networks", []))
-    candidates = [*cluster.params[host]["firewall_addresses"], *more]
+    node = cluster.nodes[host]
+    declared = _list_declared_addresses(node.params)
+    earlier = _list_ips(get_recorded(node.state).get("network", {}).get("networks", []))
+    candidates = [*node.params["firewall_addresses"], *more]
     return list(dict.fromkeys([address for address in candidates if address not in declared + earlier] + declared))
 
 
 def _list_sources(cluster: NodeCluster, host: str) -> list[str]:
     """Return the addresses that the packets of a node and of its systems come from."""
-    params = cluster.params[host]
-    needs = {**get_recorded(cluster.states[host]).get("needs", {}), **params["needs"]}
+    node = cluster.nodes[host]
+    params = node.params
+    needs = {**get_recorded(node.state).get("needs", {}), **params["needs"]}
     systems = sorted(set(needs).difference(params["ignored_systems"]))
     return _list_addresses(cluster, host, [ip for system in systems for ip in needs[system].get("addresses", ())])
 
 
 def _list_related(cluster: NodeCluster, host: str) -> list[str]:
     """Return the hosts of the play that are members for this one, or for which it is one."""
-    own_members = cluster.params[host]["members"]
-    return [name for name in cluster.members if name in own_members or host in cluster.params[name]["members"]]
+    own_members = cluster.nodes[host].params["members"]
+    return [name for name in cluster.members if name in own_members or host in cluster.nodes[name].params["members"]]
 
 
 def _list_probes(cluster: NodeCluster, host: str) -> tuple[list[Probe], list[Finding]]:
@@ -176,12 +181,13 @@ def _list_probes(cluster: NodeCluster, host: str) -> tuple[list[Probe], list[Fin
     """
     own_probes = list[Probe]()
     blocked = list[Finding]()
-    own_state = cluster.states[host]
+    node = cluster.nodes[host]
+    own_state = node.state
     for name in _list_related(cluster, host):
         if name == host:
             continue
-        params = cluster.params[name]
-        state = cluster.states[name]
+        params = cluster.nodes[name].params
+        state = cluster.nodes[name].state
         if not state["host_firewall"]["name"] and "outgoing_rules" not in own_state["host_firewall"]:
             continue
         sources = {member: _list_sources(cluster, member) for member in _get_members(cluster, name)}
@@ -189,13 +195,14 @@ def _list_probes(cluster: NodeCluster, host: str) -> tuple[list[Probe], list[Fin
         addresses = _list_sources(cluster, host)
         hosts = _list_related(cluster, name)
         own_probes += probes.list_probes(addresses, target, hosts[hosts.index(host) - 1] == name)
-        blocked += check_outgoing(cluster.params[host], own_state, addresses, target)
+        blocked += check_outgoing(node.params, own_state, addresses, target)
     return own_probes, blocked
 
 
 def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:
-    params = cluster.params[host]
-    state = cluster.states[host]
+    node = cluster.nodes[host]
+    params = node.params
+    state = node.state
     peers = _get_members(cluster, host)
     identities = [
         trust.Identity(
@@ -203,8 +210,8 @@ def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:
             names=[*hosts.list_names(peer), *peer["addresses"], *_list_declared_addresses(peer)],
             # Not those of its systems: on a first run, they are known only after this role.
             sources=_list_addresses(cluster, name),
-            key=cluster.states[name]["files"].get(layout.KEY, ""),
-            host_key=cluster.states[name]["files"].get(layout.HOST_KEY, ""),
+            key=cluster.nodes[name].state["files"].get(layout.KEY, ""),
+            host_key=cluster.nodes[name].state["files"].get(layout.HOST_KEY, ""),
         )
         for name, peer in peers.items()
         if peer["manage_ssh_trust"]
@@ -225,12 +232,13 @@ def _compute_ssh_trust(cluster: NodeCluster, host: str) -> SshWanted:
 
 
 def _compute_firewall(cluster: NodeCluster, host: str, closed: list[str]) -> FirewallWanted:
-    params = cluster.params[host]
+    node = cluster.nodes[host]
+    params = node.params
     sources = _find_sources(cluster, host)
     # A member of another cluster of this host is admitted by the run of that cluster.
     others = {name for system, names in params["clusters"].items() if system not in params["systems"] for name in names}
     others -= {name for system in params["systems"] for name in params["clusters"].get(system, ())}
-    others -= {*sources, *members.read_openings(cluster.states[host]).get("hosts", {})}
+    others -= {*sources, *members.read_openings(node.state).get("hosts", {})}
     return {
         "files": params["firewall_files"],
         "openings": [
@@ -239,13 +247,13 @@ def _compute_firewall(cluster: NodeCluster, host: str, closed: list[str]) -> Fir
         ],
         "sources": sources,
         "systems": params["systems"],
-        "owners": _find_owners(params, cluster.states[host]),
+        "owners": _find_owners(params, node.state),
         "ignored": params["ignored_systems"],
         "is_exclusive": bool(params["manage_firewall"]),
         "closed": closed,
         "guards": member_ports.build_guards(cluster, host, closed),
         "cluster_names": params["cluster_names"],
-        "is_closing_only": not members.is_firewall_opened(params, cluster.states[host]),
+        "is_closing_only": not members.is_firewall_opened(params, node.state),
     }
 
 
@@ -260,13 +268,14 @@ def _find_owners(params: Params, state: State) -> dict[str, list[str]]:
 
 def _find_sources(cluster: NodeCluster, host: str) -> dict[str, list[str]]:
     """Return the addresses of the hosts that the openings name. A new node learns an absent one from the others."""
-    names = {str(source) for opening in cluster.params[host]["firewall_openings"] for source in opening["from"]}
-    sources = {name: _list_sources(cluster, name) for name in cluster.params if name in names}
-    recorded = members.read_openings(cluster.states[host]).get("hosts", {})
-    unknown = names.intersection(cluster.params[host]["members"]).difference(sources, recorded)
+    node = cluster.nodes[host]
+    names = {str(source) for opening in node.params["firewall_openings"] for source in opening["from"]}
+    sources = {name: _list_sources(cluster, name) for name in cluster.nodes if name in names}
+    recorded = members.read_openings(node.state).get("hosts", {})
+    unknown = names.intersection(node.params["members"]).difference(sources, recorded)
     if unknown:
         for peer in _get_members(cluster, host):
-            known = members.read_openings(cluster.states[peer]).get("hosts", {})
+            known = members.read_openings(cluster.nodes[peer].state).get("hosts", {})
             sources.update({name: addresses for name, addresses in known.items() if name in unknown})
     return sources
 
@@ -313,16 +322,20 @@ def _merge_needs(params: Params, state: State) -> Wanted:
 
 
 def _compute_updates(cluster: NodeCluster, host: str) -> UpdatesWanted:
-    first_hour = cluster.params[host]["update_hour"]
-    recorded = {name: get_recorded(cluster.states[name]).get("updates", {}) for name in _get_members(cluster, host)}
+    node = cluster.nodes[host]
+    first_hour = node.params["update_hour"]
+    recorded = {
+        name: get_recorded(cluster.nodes[name].state).get("updates", {}) for name in _get_members(cluster, host)
+    }
     present = {name: entry["at"] for name, entry in recorded.items() if entry.get("from") == first_hour}
-    return {"from": first_hour, "at": updates.assign_times(cluster.params[host]["members"], first_hour, present)[host]}
+    return {"from": first_hour, "at": updates.assign_times(node.params["members"], first_hour, present)[host]}
 
 
 def _check_members_agree(cluster: NodeCluster, host: str) -> list[str]:
     """Return the variables of this host that contradict those of another member. Each pair is compared once."""
-    params = cluster.params[host]
-    state = cluster.states[host]
+    node = cluster.nodes[host]
+    params = node.params
+    state = node.state
     errors = []
     wwids = {disk["name"]: disk["wwid"] for disk in params["shared_disks"]}
     initiator = _get_initiator(params, state)
@@ -334,7 +347,7 @@ def _check_members_agree(cluster: NodeCluster, host: str) -> list[str]:
         pair = [member["cluster_address"] for member in (params, peer) if member["cluster_interfaces"]]
         if len({ipaddress.ip_interface(address).network for address in pair}) > 1:
             errors.append(f"node_cluster_address: {pair[0]} and {pair[1]} of {name} are not in one network")
-        if initiator and initiator == _get_initiator(peer, cluster.states[name]):
+        if initiator and initiator == _get_initiator(peer, cluster.nodes[name].state):
             errors.append(f"node_iscsi_initiator: {name} has the name {initiator}, too. Set it per host")
         errors += [
             f"node_shared_disks {disk['name']}: {name} has another WWID for it"

@@ -1,11 +1,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The plan of a run: what operators read, and what the role cluster carries out."""
+"""The plan of a run: one list of steps, which operators read and the task files carry out."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+import enum
+import itertools
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from typing import Any, Literal, Optional, TypedDict
 
 from ..catalogue.finding import Finding
 from ..catalogue.wrapping import wrap_rows
@@ -13,49 +16,73 @@ from .types import Arguments
 
 _NODES_PER_ROW = 3
 
+#: ``packages`` and ``install`` have the tag install: a running daemon does not notice them. ``packages`` are what the
+#: program needs to test the new files, so they come first. All other steps have the tag config.
+Part = Literal["packages", "install", "config"]
+#: phase -> the arguments of all steps that one host has in it. The task files read it as ``__cluster_steps``.
+HostSteps = dict[str, dict[str, Any]]
+
+
+class BasePhase(enum.Enum):
+    """The kinds of steps. Each system lists its own in ``change/phases.py``, in the order of its task files."""
+
+    def __init__(self, key: str, part: Part = "config") -> None:
+        """``key`` is the name of the phase in the task files."""
+        self.key = key
+        self.part = part
+
 
 @dataclass(frozen=True)
-class Step:
+class Row:
     """One row of the printed plan."""
 
+    #: a host, or what else the row is about
     node: str
-    #: for example "reload", or "install keepalived"
     action: str
     reason: str
-    #: what clients will notice
     clients: str = "nothing"
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class Turn:
-    """One turn of a rolling change. The next turn begins when all hosts of this one have finished."""
+    """One turn of a rolling change: the steps that have this object. The next turn begins when they have finished."""
 
     #: for messages: a node, or an instance. Several turns in a row may have the same name.
     name: str
-    #: Each host that takes part -> its arguments, which the task files read as ``cluster_turn``.
-    hosts: Mapping[str, Arguments]
-    #: For a change with several kinds of turns. The task files read it as ``cluster_turn_kind``.
-    kind: str = ""
+
+
+@dataclass(frozen=True)
+class Step:
+    """What one host does in one phase. Neighbouring steps with the same words share a row of the printed plan."""
+
+    phase: BasePhase
+    #: the host whose task runs
+    host: str
+    #: For example "reload", or "install keepalived". Empty only for a step that waits or asks, and changes nothing.
+    action: str = ""
+    reason: str = ""
+    #: what clients will notice
+    clients: str = "nothing"
+    #: what the row names in place of the host: an instance, "all", or "cluster"
+    subject: str = ""
+    #: For the task; never printed. A TypedDict that stands beside the phases.
+    arguments: Arguments = field(default_factory=dict)
+    turn: Optional[Turn] = None
+
+    @property
+    def row(self) -> Row:
+        """Its words."""
+        return Row(self.subject or self.host, self.action, self.reason, self.clients)
 
 
 @dataclass(frozen=True)
 class Plan:
-    """What a run does with a cluster. It is data: ``tasks/cluster.yml`` of the role chooses its tasks by it."""
+    """What a run does with a cluster. It is data: the steps are printed, and they choose the tasks."""
 
-    #: Tag install: what a running daemon does not notice. A later refusal names these steps as already done.
-    install_steps: Sequence[Step] = ()
-    #: Those of them that the program needs to test the new files, mostly its installation. They come first.
-    package_steps: Sequence[Step] = ()
-    #: Tag config: all other steps, in their order.
+    #: in their order
     steps: Sequence[Step] = ()
-    #: for the shared task file rolling.yml
-    turns: Sequence[Turn] = ()
-    #: whether there is work that no step names, such as a repair that is planned when its turn has come
-    has_unlisted_work: bool = False
     #: whether a check had to wait for ports or names that this run sets. The cluster is read again after them.
     awaits_settings: bool = False
-    #: for the system's own task files, which read it as ``__cluster_plan.details``
-    details: Arguments = field(default_factory=dict)
     #: What gates object to. The steps are those for the case that the operator accepts all of it.
     findings: Sequence[Finding] = ()
     warnings: Sequence[str] = ()
@@ -74,41 +101,119 @@ class Plan:
 
     #: Only for a verb: what the operator has to agree to. Without ``ha_confirm`` the run prints the plan, and stops.
     consent: str = ""
-    #: Only for a verb: after its steps, the nodes are read again, and the next plan gets this as ``Request.phase``.
-    next_phase: str = ""
+    #: Only for a verb that ends with a step of the phase next_round: the next plan gets this as ``Request.round``.
+    next_round: str = ""
     #: Only for a verb: printed at the end of the run. What is true now, and the command that comes next.
     outcome: str = ""
 
     @property
+    def package_steps(self) -> list[Step]:
+        """The steps after which the files are tested again."""
+        return [step for step in self.steps if step.phase.part == "packages"]
+
+    @property
+    def install_steps(self) -> list[Step]:
+        """The steps of the tag install. A later refusal names them as already done."""
+        return [step for step in self.steps if step.phase.part != "config"]
+
+    @property
+    def config_steps(self) -> list[Step]:
+        """The steps of the tag config, or of a verb."""
+        return [step for step in self.steps if step.phase.part == "config"]
+
+    @property
+    def install_rows(self) -> list[Row]:
+        """The rows of ``install_steps``."""
+        return list_rows(self.install_steps)
+
+    @property
+    def rows(self) -> list[Row]:
+        """The rows of ``config_steps``."""
+        return list_rows(self.config_steps)
+
+    @property
     def changes(self) -> bool:
         """Whether there is something to do beside the installation."""
-        return bool(self.steps or self.turns or self.has_unlisted_work)
+        return bool(self.config_steps)
+
+    @property
+    def is_rolling(self) -> bool:
+        """Whether nodes take turns."""
+        return any(step.turn for step in self.steps)
 
 
-def merge_steps(steps: Sequence[Step]) -> list[Step]:
-    """Return one row for the same step of several nodes. Each node keeps its order. Not for a rolling change."""
-    rows: list[tuple[Step, list[str]]] = []
-    row_of_step: dict[Step, int] = {}
-    row_of_node: dict[str, int] = {}
+class TurnData(TypedDict):
+    """A turn, for the task files."""
+
+    name: str
+    #: only the hosts that take part
+    steps: dict[str, HostSteps]
+
+
+class StepData(TypedDict, total=False):
+    """The steps, for the task files."""
+
+    #: for each host of the run, its steps outside of turns
+    steps: dict[str, HostSteps]
+    #: for the shared task file rolling.yml
+    turns: list[TurnData]
+    #: the phases in which any host has a step, also in a turn
+    phases: list[str]
+
+
+def describe_steps(steps: Sequence[Step], hosts: Iterable[str]) -> StepData:
+    """Return the steps as the task files read them. ``hosts`` are all hosts of the run."""
+    outside: dict[str, HostSteps] = {host: {} for host in hosts}
+    turns: dict[Turn, TurnData] = {}
     for step in steps:
-        shared = replace(step, node="")
-        if row_of_step.get(shared, -1) <= row_of_node.get(step.node, -1):
-            row_of_step[shared] = len(rows)
-            rows.append((shared, []))
-        row_of_node[step.node] = row_of_step[shared]
-        rows[row_of_step[shared]][1].append(step.node)
+        if step.turn:
+            turn = turns.setdefault(step.turn, TurnData(name=step.turn.name, steps={}))
+            own_steps = turn["steps"].setdefault(step.host, {})
+        else:
+            own_steps = outside[step.host]
+        own_steps[step.phase.key] = _join_arguments(own_steps.get(step.phase.key, {}), step.arguments)
+    phases = list(dict.fromkeys(step.phase.key for step in steps))
+    return StepData(steps=outside, turns=list(turns.values()), phases=phases)
+
+
+def _join_arguments(first: Any, second: Any) -> Any:
+    """Return the arguments of two steps for the one task that does both: dictionaries and lists are united."""
+    if isinstance(first, Mapping) and isinstance(second, Mapping):
+        return {**first, **{key: _join_arguments(first.get(key), value) for key, value in second.items()}}
+    if isinstance(first, list) and isinstance(second, list):
+        return first + [entry for entry in second if entry not in first]
+    return second
+
+
+def list_rows(steps: Iterable[Step]) -> list[Row]:
+    """Return the rows that show these steps."""
+    return [row for row, _steps in itertools.groupby(step.row for step in steps if step.action)]
+
+
+def merge_rows(rows: Sequence[Row]) -> list[Row]:
+    """Return one row for the same words of several nodes. Each node keeps its order. Not for a rolling change."""
+    merged: list[tuple[Row, list[str]]] = []
+    index_of_words: dict[Row, int] = {}
+    index_of_node: dict[str, int] = {}
+    for row in rows:
+        words = replace(row, node="")
+        if index_of_words.get(words, -1) <= index_of_node.get(row.node, -1):
+            index_of_words[words] = len(merged)
+            merged.append((words, []))
+        index_of_node[row.node] = index_of_words[words]
+        merged[index_of_words[words]][1].append(row.node)
     return [
-        replace(shared, node=", ".join(nodes[start : start + _NODES_PER_ROW]))
-        for shared, nodes in rows
+        replace(words, node=", ".join(nodes[start : start + _NODES_PER_ROW]))
+        for words, nodes in merged
         for start in range(0, len(nodes), _NODES_PER_ROW)
     ]
 
 
-def format_steps(steps: Sequence[Step], mask: Callable[[str], str] = str) -> str:
-    """Return the steps as a table. ``mask`` hides the secrets in a cell: once it is wrapped, they may not be found."""
+def format_rows(rows: Sequence[Row], mask: Callable[[str], str] = str) -> str:
+    """Return the rows as a table. ``mask`` hides the secrets in a cell: once it is wrapped, they may not be found."""
     header = ("node", "step", "clients will notice", "reason")
-    rows = [[mask(cell) for cell in (step.node, step.action, step.clients, step.reason)] for step in steps]
-    return format_table([header, *rows])
+    cells = [[mask(cell) for cell in (row.node, row.action, row.clients, row.reason)] for row in rows]
+    return format_table([header, *cells])
 
 
 def format_table(rows: Sequence[Sequence[str]]) -> str:

@@ -8,7 +8,7 @@ Ansible registers the result of each step, so all of it is plain data: TypedDict
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Generic, Literal, NamedTuple, Optional, TypedDict, TypeVar, Union
 
 from ..catalogue.acceptance import Acceptance
@@ -119,8 +119,8 @@ class Request:
     confirm: bool = False
     #: ``ha_delete_data``: uninstall deletes the data, too
     delete_data: bool = False
-    #: ``Plan.next_phase`` of the last plan of this run; empty at first
-    phase: str = ""
+    #: ``Plan.next_round`` of the last plan of this run; empty at first
+    round: str = ""
 
 
 @dataclass(frozen=True)
@@ -178,17 +178,36 @@ class OtherCluster(NamedTuple):
     own_name: str
 
 
+#: The result of a step that has not run. No function that a step calls reads the result of a later one.
+_NOT_YET: Any = None
+
+
+@dataclass(frozen=True)
+class Node(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
+    """One host in this run, with the result of each step so far."""
+
+    #: its name in the inventory
+    host: str
+    params: ParamsT
+    state: StateT
+    values: ValuesT = _NOT_YET
+    config: ConfigT = _NOT_YET
+    validation: ValidationT = _NOT_YET
+
+
+def build_nodes(params: Mapping[str, Any], states: Mapping[str, Any]) -> dict[str, Node[Any, Any, Any, Any, Any]]:
+    """Return the nodes after the first two steps, in the order of ``params``."""
+    return {host: Node(host, host_params, states[host]) for host, host_params in params.items()}
+
+
 @dataclass(frozen=True)
 class Cluster(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
-    """The results of the steps so far, by the inventory name of each host in this run."""
+    """A cluster, as far as the steps have read and computed it."""
 
     #: all members, also those that are absent
     members: Sequence[str]
-    params: Mapping[str, ParamsT]
-    states: Mapping[str, StateT] = field(default_factory=dict)
-    values: Mapping[str, ValuesT] = field(default_factory=dict)
-    configs: Mapping[str, ConfigT] = field(default_factory=dict)
-    validations: Mapping[str, ValidationT] = field(default_factory=dict)
+    #: the hosts in this run, by their inventory names
+    nodes: Mapping[str, Node[ParamsT, StateT, ValuesT, ConfigT, ValidationT]]
     #: by their full names, with those of ``node_*`` that are known. No remedy advises what they have.
     variables: Mapping[str, Variables] = field(default_factory=dict)
     #: Only for the step plan: each host as it will be when it gets the rendered files.
@@ -207,7 +226,30 @@ class Cluster(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     @property
     def shared_params(self) -> ParamsT:
         """The params of the first host, for variables that apply to the whole run."""
-        return next(iter(self.params.values()))
+        return next(iter(self.nodes.values())).params
+
+    @property
+    def states(self) -> Mapping[str, StateT]:
+        """Host -> state, for the functions that also serve verify and drills, where nothing else is known."""
+        return {host: node.state for host, node in self.nodes.items()}
+
+    @property
+    def rendered(self) -> Mapping[str, Node[ParamsT, StateT, ValuesT, ConfigT, ValidationT]]:
+        """The nodes that have their config. In the main run of a system, these are all."""
+        return {host: node for host, node in self.nodes.items() if node.config is not _NOT_YET}
+
+    @property
+    def validated(self) -> Mapping[str, Node[ParamsT, StateT, ValuesT, ConfigT, ValidationT]]:
+        """The nodes that have their validation. In the main run of a system, these are all."""
+        return {host: node for host, node in self.nodes.items() if node.validation is not _NOT_YET}
+
+    def add_results(self, **results: Mapping[str, Any]) -> Cluster[ParamsT, StateT, ValuesT, ConfigT, ValidationT]:
+        """Return the cluster after further steps. Each keyword is a field of ``Node``, and has host -> result."""
+        nodes = {
+            host: replace(node, **{name: by_host[host] for name, by_host in results.items() if host in by_host})
+            for host, node in self.nodes.items()
+        }
+        return replace(self, nodes=nodes)
 
 
 #: A cluster of any system. The pipeline passes it between the steps without looking at the system's own keys.

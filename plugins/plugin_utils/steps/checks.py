@@ -72,11 +72,11 @@ def read_validations(cluster: AnyCluster) -> tuple[list[str], list[str], list[st
     """Return the errors of the nodes, their warnings, and the errors that a pending prerequisite may still remove."""
     errors = {}
     postponed: dict[str, list[str]] = {}
-    for host, validation in cluster.validations.items():
-        errors[host] = list(validation["errors"])
+    for host, node in cluster.validated.items():
+        errors[host] = list(node.validation["errors"])
         postponed[host] = []
-        for unmet in validation["unmet"]:
+        for unmet in node.validation["unmet"]:
             is_final = set(unmet["prerequisites"]).isdisjoint(cluster.pending_prerequisites)
             (errors if is_final else postponed)[host].append(unmet["message"])
-    warnings = {host: validation["warnings"] for host, validation in cluster.validations.items()}
+    warnings = {host: node.validation["warnings"] for host, node in cluster.validated.items()}
     return group_by_message(errors), group_by_message(warnings), group_by_message(postponed)

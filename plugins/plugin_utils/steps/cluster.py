@@ -12,7 +12,7 @@ from ...module_utils.catalogue.acceptance import Acceptance, merge_acceptances
 from ...module_utils.node.gates import GATES
 from ...module_utils.pipeline.errors import group_by_message, raise_errors
 from ...module_utils.pipeline.inventory.members import check_all_present
-from ...module_utils.pipeline.types import AnyCluster, Cluster, CommonState, Variables
+from ...module_utils.pipeline.types import AnyCluster, Cluster, CommonState, Variables, build_nodes
 from ...module_utils.pipeline.variables.addresses import strip_prefixes
 from ..variables.acceptance import check_accepted_names
 from ..variables.resolve import to_builtin
@@ -76,7 +76,7 @@ def collect_cluster(action: StepAction, states: Optional[Mapping[str, CommonStat
     states = {host: to_builtin(states[host]) for host in params}
     variables = {host: results[host]["variables"] for host in params}
     request = replace(action.request, acceptance=add_accepted(action.request.acceptance, results))
-    return Cluster(members, params, states, variables=variables, request=request)
+    return Cluster(members, build_nodes(params, states), variables=variables, request=request)
 
 
 def read_inventory(action: StepAction, excluded: Collection[str]) -> Mapping[str, Variables]:

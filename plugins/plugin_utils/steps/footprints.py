@@ -29,16 +29,18 @@ def list_footprints(action: StepAction, cluster: AnyCluster) -> Footprints:
     """Return host -> its footprint as plain data, with the VIPs and the packages of this plan."""
     system = action.system
     # These two have the VIPs of a user's template, too.
-    vips = [probe["address"] for entry in cluster.validations.values() for probe in entry.get("new_addresses", ())]
+    vips = [
+        probe["address"] for node in cluster.validated.values() for probe in node.validation.get("new_addresses", ())
+    ]
     if system.list_offers:
         running = [state for state in cluster.states.values() if state["running"]]
         vips += [vip for state in running for offer in system.list_offers(state) for vip in offer["addresses"]]
     footprints = {}
-    for host, checked in HOST.collect(action.task_vars, cluster.configs).items():
-        config = cluster.configs[host]
-        validation = cluster.validations[host]
+    for host, checked in HOST.collect(action.task_vars, cluster.rendered).items():
+        config = cluster.nodes[host].config
+        validation = cluster.nodes[host].validation
         footprint = build_footprint(system, checked, config)
-        requests = system.list_packages(cluster.params[host], config, validation) if system.list_packages else ()
+        requests = system.list_packages(cluster.nodes[host].params, config, validation) if system.list_packages else ()
         packages = {*footprint.packages, *(name for request in requests for name in request["packages"])}
         footprint = dataclasses.replace(
             footprint, addresses=sorted({*footprint.addresses, *vips}), packages=sorted(packages)

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 
 from ...module_utils.pipeline.errors import ValidationError
-from ...module_utils.pipeline.plan import Step
+from ...module_utils.pipeline.plan import Row
 from ..runtime.output import NOTHING_CHANGED
 from ..variables.resolve import to_builtin
 from .results import PLAN, PlanResult
@@ -23,17 +23,17 @@ class History:
         self.last_plan: PlanResult = to_builtin(PLAN.get(action.task_vars) if part else {})
         self.done = self.last_plan["done_after"][str(part)] if part else []
 
-    def select_new(self, steps: Iterable[Step]) -> list[Step]:
-        """Return the steps that no plan has printed yet."""
-        return [step for step in steps if _describe(step) not in self.last_plan.get("shown", ())]
+    def select_new(self, rows: Iterable[Row]) -> list[Row]:
+        """Return the rows that no plan has printed yet."""
+        return [row for row in rows if _describe(row) not in self.last_plan.get("shown", ())]
 
-    def add_plan(self, steps: Iterable[Step], parts: Mapping[str, Sequence[Step]]) -> PlanResult:
+    def add_plan(self, rows: Iterable[Row], parts: Mapping[str, Sequence[Row]]) -> PlanResult:
         """Return what the next plan has to know. ``parts`` are those after which it may come, in their order."""
         done = self.done
         done_after = {}
-        for part, steps_of_part in parts.items():
-            done = done_after[part] = list(dict.fromkeys([*done, *map(_describe, steps_of_part)]))
-        shown = [*self.last_plan.get("shown", ()), *map(_describe, steps)]
+        for part, rows_of_part in parts.items():
+            done = done_after[part] = list(dict.fromkeys([*done, *map(_describe, rows_of_part)]))
+        shown = [*self.last_plan.get("shown", ()), *map(_describe, rows)]
         return {"shown": shown, "done_after": done_after, "changes_so_far": describe_changes(done)}
 
 
@@ -44,12 +44,12 @@ def describe_changes(done: Sequence[str]) -> str:
     return f"This check came after other changes. The run has done only this: {'; '.join(done)}."
 
 
-def require_install_tag(action: StepAction, install_steps: Sequence[Step]) -> None:
+def require_install_tag(action: StepAction, install_rows: Sequence[Row]) -> None:
     """Raise ValidationError if the other steps would run without these."""
-    if install_steps and "install" not in action.tags and not action.is_check_mode:
-        steps = "; ".join(map(_describe, install_steps))
+    if install_rows and "install" not in action.tags and not action.is_check_mode:
+        steps = "; ".join(map(_describe, install_rows))
         raise ValidationError(f"the tag install is left out, but these steps are needed: {steps}. Add that tag")
 
 
-def _describe(step: Step) -> str:
-    return f"{step.node}: {step.action}"
+def _describe(row: Row) -> str:
+    return f"{row.node}: {row.action}"

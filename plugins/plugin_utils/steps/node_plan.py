@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Sequence
 
 from ansible.utils.display import Display
 
@@ -16,7 +15,7 @@ from ...module_utils.node.types import NodeCluster
 from ...module_utils.pipeline.errors import ValidationError, raise_errors
 from ...module_utils.pipeline.inventory.clusters import list_clusters
 from ...module_utils.pipeline.operations.maintenance import Members
-from ...module_utils.pipeline.plan import Plan, Step, format_steps, merge_steps
+from ...module_utils.pipeline.plan import Plan, format_rows, list_rows, merge_rows
 from ...module_utils.pipeline.planning.policy import judge_plan, list_warnings
 from ...module_utils.pipeline.refusal import RefusalError, format_refusal
 from ...module_utils.pipeline.render.diffs import format_diffs
@@ -28,7 +27,7 @@ from .checks import read_validations
 from .cluster import add_accepted, raise_host_errors
 from .history import History, describe_changes, require_install_tag
 from .prerequisites import collect_node_changes, list_gate_findings
-from .results import FILES, HOST, VALUES, PlanResult
+from .results import FILES, HOST, VALUES, PlanResult, hand_over_steps
 from .settings import CONSENTS
 from .step import StepAction
 
@@ -41,31 +40,29 @@ def plan_chores(action: StepAction) -> PlanResult:
         raise_errors(VALUES.get(action.task_vars)["errors"])
         raise_host_errors(FILES.collect(action.task_vars, action.hosts))
         nodes = collect_node_changes(action)
-        details = planning.summarize_changes(nodes)
+        changing = planning.list_changing(nodes)
         # The packages come after a change of the network.
-        nodes = dataclasses.replace(nodes, pending_prerequisites=["network"] if details["new_networks"] else [])
+        nodes = dataclasses.replace(nodes, pending_prerequisites=["network"] if "network" in changing else [])
         plan = _decide(action, nodes)
-        require_install_tag(action, plan.install_steps)
+        require_install_tag(action, plan.install_rows)
     except ValidationError as error:
         return {**result, "error": format_refusal(describe_changes(history.done), error)}
-    steps = [*plan.steps, *planning.list_last_steps(nodes)]
-    _print_plan(action, nodes, plan.install_steps, steps, history)
+    _print_plan(action, nodes, plan, history)
     if action.is_check_mode:
-        return {**result, "outcome": CHECK_MODE_OUTCOME if details["pending"] else "Nothing to do."}
-    if earlier := history.last_plan.get("node"):
-        details["changes_facts"] |= earlier["changes_facts"]
-        details["checks_health"] |= earlier["checks_health"]
-    has_work = bool(details["pending"] or details["checks_health"] or earlier)
+        return {**result, "outcome": CHECK_MODE_OUTCOME if changing else "Nothing to do."}
+    earlier = history.last_plan
+    checks_health = plan.ends_with_health or earlier.get("checks_node", False)
+    has_work = bool(changing or checks_health or earlier)
     is_configuring = "config" in action.tags
     outcome = "The plan was carried out." if is_configuring else "The tag config was left out."
-    before_replan = planning.list_first_steps(nodes)
     return {
         **result,
-        **history.add_plan([*plan.install_steps, *steps], {"packages": [*before_replan, *plan.install_steps]}),
+        **history.add_plan([*plan.install_rows, *plan.rows], {"packages": list_rows(planning.list_first_steps(plan))}),
+        **hand_over_steps(plan.steps if is_configuring else plan.install_steps, action.hosts),
         "has_steps": bool(plan.install_steps) or (is_configuring and has_work),
         "prepares": is_configuring,
-        "closes_firewall": "last" in details["pending"],
-        "node": details,
+        "checks_node": checks_health,
+        "changes_facts": "network" in changing or "hostname" in changing or earlier.get("changes_facts", False),
         "clusters": _list_touched_clusters(action, nodes),
         "outcome": outcome if has_work else "Nothing to do.",
         "_ansible_no_log": action.is_hidden,
@@ -88,25 +85,23 @@ def _decide(action: StepAction, nodes: NodeCluster) -> Plan:
     return plan
 
 
-def _print_plan(
-    action: StepAction, nodes: NodeCluster, install_steps: Sequence[Step], steps: Sequence[Step], history: History
-) -> None:
+def _print_plan(action: StepAction, nodes: NodeCluster, plan: Plan, history: History) -> None:
     paragraphs = []
     if action._task.diff and not history.last_plan:
-        diffs = {host: validation["diffs"] for host, validation in nodes.validations.items()}
+        diffs = {host: node.validation["diffs"] for host, node in nodes.validated.items()}
         paragraphs.append(format_diffs(diffs, (), is_verbose=Display().verbosity > 0))
-    rows = merge_steps(history.select_new(install_steps))
+    rows = merge_rows(history.select_new(plan.install_rows))
     if "config" in action.tags:
-        rows += merge_steps(history.select_new(steps))
-    elif steps and not history.last_plan:
-        paragraphs.append(f"{len(steps)} more steps are left out. They need the tag config.")
+        rows += merge_rows(history.select_new(plan.rows))
+    elif plan.rows and not history.last_plan:
+        paragraphs.append(f"{len(plan.rows)} more steps are left out. They need the tag config.")
     title = "node, further steps" if history.last_plan else "prerequisites of the nodes"
-    print_section(f"Plan: {title}", *paragraphs, format_steps(rows) if rows else "")
+    print_section(f"Plan: {title}", *paragraphs, format_rows(rows) if rows else "")
 
 
 def _list_touched_clusters(action: StepAction, nodes: NodeCluster) -> list[Members]:
     """Return the clusters of the hosts that are going to change, each with its hosts in this play."""
-    changing = {host for host, validation in nodes.validations.items() if validation["is_pending"]}
+    changing = {host for host, node in nodes.validated.items() if node.validation["is_pending"]}
     batch = set(action.task_vars["ansible_play_batch"])
     return [
         Members(system=cluster.system, hosts=[host for host in cluster.nodes if host in batch])

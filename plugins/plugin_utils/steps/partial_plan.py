@@ -20,13 +20,13 @@ def check_batch(action: StepAction) -> str:
     name = action.system.name
     cluster = collect_cluster(action)
     hosts = [host for host in cluster.states if host not in action.others]
-    unread = [host for host in action.others if host not in cluster.states]
+    unread = [host for host in action.others if host not in cluster.nodes]
     left_out = f"--limit, serial, a condition or a failure leaves out {', '.join(action.others)}"
     notice = f"The whole {name} cluster was not checked: {left_out}."
     files = FILES.collect(action.task_vars, hosts)
     errors = list(VALUES.get(action.task_vars)["errors"])
     errors += group_by_message({host: result["errors"] for host, result in files.items()})
-    is_built = all(cluster.states[host]["running"] for host in hosts)
+    is_built = all(cluster.nodes[host].state["running"] for host in hosts)
     if errors and unread and is_built and not action.is_own_playbook:
         outcome = f"Nothing was changed or compared, because {', '.join(unread)} cannot be read. {notice}"
         outcome += f" It may have no standby now: run steadfast.ha.{name}_verify."

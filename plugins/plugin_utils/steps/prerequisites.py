@@ -18,7 +18,7 @@ from ...module_utils.node.plan import list_packages
 from ...module_utils.node.request import list_requested
 from ...module_utils.node.types import NodeCluster, State
 from ...module_utils.pipeline.errors import raise_errors
-from ...module_utils.pipeline.types import Cluster, CommonValidation, Host, HostInput, Variables
+from ...module_utils.pipeline.types import Cluster, CommonValidation, Host, HostInput, Variables, build_nodes
 from ..runtime.ansible_internals import get_raw_variables, load_yaml_file
 from ..variables.distributions import check_family, list_distribution_options
 from ..variables.resolve import ROLES, load_options, resolve_variables, to_builtin
@@ -96,7 +96,7 @@ def collect_nodes(action: StepAction) -> NodeCluster:
     earlier = HOST.collect(action.own_vars, sorted(others))
     nodes = {**{host: result["node"] for host, result in earlier.items() if "node" in result}, **batch}
     params = {host: to_builtin(node["params"]) for host, node in nodes.items()}
-    return Cluster(list(batch), params, {host: to_builtin(node["state"]) for host, node in nodes.items()})
+    return Cluster(list(batch), build_nodes(params, {host: to_builtin(node["state"]) for host, node in nodes.items()}))
 
 
 def render_node(action: StepAction, checker: NodeChecker) -> NodeFiles:
@@ -120,16 +120,14 @@ def collect_node_changes(action: StepAction) -> NodeCluster:
     """Return ``collect_nodes`` with the results of all steps before the plan."""
     results = FILES.collect(action.own_vars, action.hosts)
     files = {host: to_builtin(result["node"]) for host, result in results.items() if "node" in result}
-    nodes = collect_nodes(action)
-    return dataclasses.replace(
-        nodes,
-        members=[host for host in nodes.members if host in files],
+    cluster = collect_nodes(action).add_results(
         values=to_builtin(VALUES.get(action.own_vars).get("node", {})),
-        configs={host: entry["config"] for host, entry in files.items()},
-        validations={host: entry["validation"] for host, entry in files.items()},
+        config={host: entry["config"] for host, entry in files.items()},
+        validation={host: entry["validation"] for host, entry in files.items()},
     )
+    return dataclasses.replace(cluster, members=[host for host in cluster.members if host in files])
 
 
-def list_gate_findings(nodes: NodeCluster) -> list[Finding]:
+def list_gate_findings(cluster: NodeCluster) -> list[Finding]:
     """Return what the gates have found in the changes of single nodes."""
-    return [Finding(**data) for validation in nodes.validations.values() for data in validation["findings"]]
+    return [Finding(**data) for node in cluster.validated.values() for data in node.validation["findings"]]

@@ -12,14 +12,15 @@ from ...module_utils.catalogue.facts import Machine
 from ...module_utils.catalogue.finding import FindingData
 from ...module_utils.host.availability import PackageRequest
 from ...module_utils.host.client import Answer
-from ...module_utils.node import plan as node_plan
 from ...module_utils.node import types as node_types
 from ...module_utils.pipeline.inventory.scopes import Membership
 from ...module_utils.pipeline.operations.verbs import VerbResult
+from ...module_utils.pipeline.plan import HostSteps, Step, TurnData, describe_steps
 from ...module_utils.pipeline.planning.baseline import Baseline
 from ...module_utils.pipeline.rendered_files import RenderedFile
 from ...module_utils.pipeline.types import Arguments, CommonState, CommonValidation, Variables
 from ..runtime.ansible_internals import get_raw_variables
+from ..variables.resolve import to_builtin
 
 _ResultT = TypeVar("_ResultT")
 #: host -> its ``Footprint`` as plain data
@@ -166,17 +167,19 @@ class PlanResult(TaskResult, total=False):
     #: whether ports, kernel settings or the like change
     prepares: bool
     changes: bool
-    #: whether the firewall has a last change, when the daemons have changed
-    closes_firewall: bool
     #: whether the run ends with the health check
     checks: bool
+    #: see ``StepData``. They have only the steps that this run carries out: none in check mode.
+    steps: dict[str, HostSteps]
+    turns: list[TurnData]
+    phases: list[str]
     #: see ``Plan``
-    details: Arguments
-    turns: Sequence[Arguments]
     expected: Mapping[str, Arguments]
-    next_phase: str
+    next_round: str
     outcome: str
-    node: node_plan.Details
+    #: whether the settings or chores are checked afterwards, and whether the facts of Ansible are out of date then
+    checks_node: bool
+    changes_facts: bool
     #: only for the role node: the clusters to lock
     clusters: Sequence[object]
     baseline: Baseline
@@ -190,9 +193,15 @@ class PlanResult(TaskResult, total=False):
     done_after: dict[str, list[str]]
     #: the headline of a failure before the first daemon is changed
     changes_so_far: str
-    #: only for a verb: the steps and the warnings of all its phases
+    #: only for a verb: the rows and the warnings of all its rounds
     all_steps: list[dict[str, str]]
     notes: list[str]
+
+
+def hand_over_steps(steps: Sequence[Step], hosts: Iterable[str]) -> PlanResult:
+    """Return the part of a plan's result by which the task files carry out these steps, and no others."""
+    result: PlanResult = to_builtin(describe_steps(steps, hosts))
+    return result
 
 
 class ClientResult(TaskResult, total=False):

@@ -11,7 +11,7 @@ from ansible.utils.display import Display
 
 from ...module_utils.catalogue.output import format_findings
 from ...module_utils.pipeline.errors import format_list
-from ...module_utils.pipeline.plan import Step, format_steps, merge_steps
+from ...module_utils.pipeline.plan import Row, format_rows, list_rows, merge_rows
 from ...module_utils.pipeline.planning.assessment import Decision
 from ...module_utils.pipeline.planning.baseline import HEALTHY, Baseline, take_baseline
 from ...module_utils.pipeline.planning.vips import qualify_summary
@@ -19,12 +19,12 @@ from ...module_utils.pipeline.render.diffs import format_diffs
 from ...module_utils.pipeline.rendered_files import mask_secrets
 from ...module_utils.pipeline.types import AnyCluster
 from ..runtime.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, print_section, print_warning
+from ..variables.resolve import to_builtin
 from .footprints import is_recorded, list_footprints
 from .history import History
-from .results import HOST, FilesResult, PlanResult
+from .results import HOST, FilesResult, PlanResult, hand_over_steps
 from .settings import Settings
 from .step import StepAction
-from .verb_plan import describe_plan
 
 
 class RunPlan:
@@ -39,10 +39,10 @@ class RunPlan:
         self._settings = settings
         self._history = history
         plan = decision.plan
-        self.install_steps = [*plan.install_steps, *settings.plan.install_steps]
-        self._prepares = bool(settings.plan.steps or settings.details["checks_health"])
-        self._changes = bool(plan.changes or settings.last_steps)
-        self._has_work = bool(self.install_steps or self._prepares or self._changes)
+        self.install_rows = [*plan.install_rows, *settings.plan.install_rows]
+        self._prepares = bool(settings.first_rows or settings.plan.ends_with_health)
+        self._changes = bool(plan.changes or settings.last_rows)
+        self._has_work = bool(self.install_rows or self._prepares or self._changes)
 
     def print(self, warnings: Sequence[str], files: Mapping[str, FilesResult], secrets: Sequence[str]) -> None:
         """Print warnings, diffs, the health before the run, and the table of steps."""
@@ -54,30 +54,30 @@ class RunPlan:
             print_warning(mask_secrets(warning, secrets))
         title = f"Plan: {self._action.title}{', further steps' if self._history.last_plan else ''}"
         paragraphs = [] if self._history.last_plan else self._list_paragraphs(files)
-        rows = merge_steps(self._history.select_new(self.install_steps))
+        rows = merge_rows(self._history.select_new(self.install_rows))
         if "config" in self._action.tags:
-            steps = self._history.select_new(plan.steps)
-            rows += merge_steps(self._history.select_new(self._settings.plan.steps))
-            rows += steps if plan.turns else merge_steps(steps)
-            rows += merge_steps(self._history.select_new(self._settings.last_steps))
-        elif paragraphs and (steps := self._list_config_steps()):
-            paragraphs.append(f"{len(steps)} more steps are left out. They need the tag config.")
-        paragraphs.append(format_steps(rows, partial(mask_secrets, secrets=secrets)) if rows else "")
+            own_rows = self._history.select_new(plan.rows)
+            rows += merge_rows(self._history.select_new(self._settings.first_rows))
+            rows += own_rows if plan.is_rolling else merge_rows(own_rows)
+            rows += merge_rows(self._history.select_new(self._settings.last_rows))
+        elif paragraphs and (left_out := self._list_config_rows()):
+            paragraphs.append(f"{len(left_out)} more steps are left out. They need the tag config.")
+        paragraphs.append(format_rows(rows, partial(mask_secrets, secrets=secrets)) if rows else "")
         print_section(title, *(mask_secrets(text, secrets) for text in paragraphs))
 
-    def _list_config_steps(self) -> list[Step]:
-        return [*self._settings.plan.steps, *self._decision.plan.steps, *self._settings.last_steps]
+    def _list_config_rows(self) -> list[Row]:
+        return [*self._settings.first_rows, *self._decision.plan.rows, *self._settings.last_rows]
 
     def _list_paragraphs(self, files: Mapping[str, FilesResult]) -> list[str]:
         paragraphs = []
         if self._action._task.diff:
-            diffs = {host: list(validation["diffs"]) for host, validation in self._cluster.validations.items()}
-            for host, validation in self._settings.nodes.validations.items():
-                diffs[host] += validation["diffs"]
+            diffs = {host: list(node.validation["diffs"]) for host, node in self._cluster.validated.items()}
+            for host, node in self._settings.cluster.validated.items():
+                diffs[host] += node.validation["diffs"]
             user_units = [unit["path"] for result in files.values() for unit in result["units"]]
             paragraphs.append(format_diffs(diffs, user_units, is_verbose=Display().verbosity > 0))
         paragraphs += [self._describe_other_variables(), self._decision.plan.report]
-        if not any(self._cluster.states[host]["running"] for host in self._cluster.configs):
+        if not any(node.state["running"] for node in self._cluster.rendered.values()):
             return paragraphs
         if not self._decision.plan.report:
             paragraphs += [f"{host} is new." for host in self._decision.new_hosts]
@@ -102,38 +102,41 @@ class RunPlan:
         is_configuring = "config" in action.tags
         must_fail = plan.ends_with_health and is_unhealthy and action.is_own_playbook
         result: PlanResult = {
-            **describe_plan(plan),
+            "expected": to_builtin(plan.expected),
             "baseline": self._take_baseline(),
             "outcome": self._describe_outcome(),
         }
         if action.is_check_mode:
-            validations = [*self._cluster.validations.values(), *self._settings.nodes.validations.values()]
-            is_pending = any(validation["is_pending"] for validation in validations)
+            nodes = [*self._cluster.validated.values(), *self._settings.cluster.validated.values()]
+            is_pending = any(node.validation["is_pending"] for node in nodes)
             would_change = self._has_work or is_pending or self._settings.chores
             return {**result, "has_steps": is_pending, "checks": is_configuring and must_fail and not would_change}
         parts = {
-            "packages": plan.package_steps,
-            "install": plan.install_steps,
-            "tools": self._settings.plan.install_steps,
-            "settings": self._settings.plan.steps,
+            "packages": list_rows(plan.package_steps),
+            "install": plan.install_rows,
+            "tools": self._settings.plan.install_rows,
+            "settings": self._settings.first_rows,
         }
+        steps = [*plan.steps, *self._settings.plan.steps]
+        if not is_configuring:
+            steps = [*plan.install_steps, *self._settings.plan.install_steps]
         footprints = list_footprints(action, self._cluster) if is_busy else {}
-        has_steps = bool(self.install_steps) or (is_configuring and self._has_work)
+        has_steps = bool(self.install_rows) or (is_configuring and self._has_work)
         return {
             **result,
-            **self._history.add_plan([*self.install_steps, *self._list_config_steps()], parts),
+            **self._history.add_plan([*self.install_rows, *self._list_config_rows()], parts),
             "has_steps": has_steps and not is_recorded(footprints, self._history.last_plan.get("footprints", {})),
             "footprints": footprints,
             "warned": [finding.name for finding in self._decision.list_risks()],
-            "node": self._settings.details,
+            **hand_over_steps(steps, action.hosts),
+            "checks_node": is_configuring and self._settings.plan.ends_with_health,
             "installs": bool(plan.install_steps),
             "retests_after_packages": bool(plan.package_steps),
-            "prepares": self._settings.details["installs"] or (is_configuring and self._prepares),
+            "prepares": bool(self._settings.plan.install_steps) or (is_configuring and self._prepares),
             "retests_after_settings": has_postponed_checks
             or plan.awaits_settings
-            or "hosts" in self._settings.details["pending"],
+            or "hosts" in self._settings.changing,
             "changes": is_configuring and self._changes,
-            "closes_firewall": bool(self._settings.last_steps),
             "checks": is_configuring and (must_fail or (plan.ends_with_health and is_busy)),
         }
 
@@ -146,13 +149,13 @@ class RunPlan:
     def _describe_outcome(self) -> str:
         """Return the verdict of a run that does not end with the health check."""
         health = self._decision.health
-        if self._action.is_check_mode and (self.install_steps or self._list_config_steps() or self._settings.chores):
+        if self._action.is_check_mode and (self.install_rows or self._list_config_rows() or self._settings.chores):
             return CHECK_MODE_OUTCOME
         if self._has_work or self._history.last_plan:
             return "The plan was carried out." if "config" in self._action.tags else "The tag config was left out."
         if health.errors:
             return format_list("Nothing to change, but the cluster is not healthy.", format_findings(health.errors))
         summary = self._action.system.describe_cluster(
-            {host: self._cluster.states[host] for host in self._cluster.configs}
+            {host: node.state for host, node in self._cluster.rendered.items()}
         )
         return f"Nothing to do. {qualify_summary(summary, health.accepted)}".strip()

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 
 from ...module_utils.node import machine, plan, scope
 from ...module_utils.node.gates import GATES
+from ...module_utils.pipeline.plan import list_rows
 from ...module_utils.pipeline.planning.vips import check_node_addresses
 from ...module_utils.pipeline.types import AnyCluster
 from ..variables.resolve import to_builtin
@@ -39,35 +40,37 @@ class Settings:
 
     def __init__(self, action: StepAction) -> None:
         self._action = action
-        self.nodes = collect_node_changes(action)
-        self.plan = plan.plan_change(self.nodes)
-        self.details = plan.summarize_changes(self.nodes)
-        self.last_steps = plan.list_last_steps(self.nodes)
-        self.findings = [*list_gate_findings(self.nodes), *self.plan.findings]
+        self.cluster = collect_node_changes(action)
+        self.plan = plan.plan_change(self.cluster)
+        #: the rows before those of the system, and after them
+        self.first_rows = list_rows(step for step in self.plan.config_steps if step.phase is not plan.Phase.LAST)
+        self.last_rows = list_rows(step for step in self.plan.config_steps if step.phase is plan.Phase.LAST)
+        self.changing = plan.list_changing(self.cluster)
+        self.findings = [*list_gate_findings(self.cluster), *self.plan.findings]
         self.chores = list_pending_chores(action)
-        self._pending = list(self.details["pending"])
+        self._pending = list(self.changing)
         # A real run takes the nodes as they are: the role node comes before this one, or not at all.
         if action.is_check_mode:
             self._pending += self.chores
             packages = [
-                name for host in self.chores.get("packages", ()) for name in self.nodes.params[host]["packages"]
+                name for host in self.chores.get("packages", ()) for name in self.cluster.nodes[host].params["packages"]
             ]
             self._pending += ["repositories"] if any(map(_REPOSITORY.search, packages)) else []
         self.errors, self._warnings, self._postponed = read_validations(
-            dataclasses.replace(self.nodes, pending_prerequisites=self._pending)
+            dataclasses.replace(self.cluster, pending_prerequisites=self._pending)
         )
 
     def apply(self, cluster: AnyCluster, files: Mapping[str, FilesResult]) -> AnyCluster:
         """Return the cluster with each machine as the new files will find it."""
         machines = {}
-        for host, validation in cluster.validations.items():
-            facts = files[host]["machine"] or cluster.states[host].get("machine")
-            if facts and host in self.nodes.configs:
-                members = self._action.system.list_planned_members(
-                    cluster.params[host], cluster.configs[host], validation
-                )
+        for host, node in cluster.validated.items():
+            facts = files[host]["machine"] or node.state.get("machine")
+            if facts and host in self.cluster.rendered:
+                members = self._action.system.list_planned_members(node.params, node.config, node.validation)
                 exposures = [exposure for member in members for exposure in member.exposures]
-                facts = machine.apply_settings(facts, exposures, self.nodes.states[host], self.nodes.configs[host])
+                facts = machine.apply_settings(
+                    facts, exposures, self.cluster.nodes[host].state, self.cluster.nodes[host].config
+                )
             if facts:
                 machines[host] = machine.drop_unknown(facts, self._pending)
         return dataclasses.replace(cluster, machines=machines, pending_prerequisites=self._pending)
@@ -92,9 +95,11 @@ class Settings:
 
     def _check_addresses(self, cluster: AnyCluster) -> list[str]:
         list_offers = self._action.system.list_offers
-        if not list_offers or not any("hosts" in values["wanted"] for values in self.nodes.values.values()):
+        if not list_offers or not any("hosts" in node.values["wanted"] for node in self.cluster.rendered.values()):
             return []
         running = [state for state in cluster.states.values() if state["running"]]
         vips = {vip for state in running for offer in list_offers(state) for vip in offer["addresses"]}
-        vips |= {probe["address"] for entry in cluster.validations.values() for probe in entry["new_addresses"]}
-        return check_node_addresses({host: self.nodes.params[host]["addresses"] for host in self.nodes.members}, vips)
+        vips |= {probe["address"] for node in cluster.validated.values() for probe in node.validation["new_addresses"]}
+        return check_node_addresses(
+            {host: self.cluster.nodes[host].params["addresses"] for host in self.cluster.members}, vips
+        )

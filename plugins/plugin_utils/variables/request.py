@@ -34,5 +34,5 @@ def read_request(
     variables = dict(resolve_variables(load_entry_point("cluster", "verb"), task_vars, template))
     if "__maintain_node" in task_vars:
         variables["ha_node"] = str(template(task_vars["__maintain_node"]))
-    request = parse_request(system.name, verb, str(task_vars.get("__cluster_phase", "")), variables)
+    request = parse_request(system.name, verb, str(task_vars.get("__cluster_round", "")), variables)
     return dataclasses.replace(request, acceptance=acceptance)

@@ -6,4 +6,4 @@
 - name: Close the firewall for former members and ports
   steadfast.ha.node_apply:
     change: "{{ __cluster_files.node.config.changes['last'] }}"
-  when: __cluster_plan.closes_firewall and 'last' in __cluster_files.node.config.changes
+  when: "'node_last' in __cluster_steps"

@@ -5,6 +5,7 @@
 - name: Configure the node
   steadfast.ha.node_apply:
     change: "{{ __cluster_files.node.config.changes[item] }}"
-  loop: "{{ __cluster_files.node.config.apply }}"
+  loop: "{{ __cluster_steps.node_settings.changes }}"
   loop_control:
     label: "{{ __cluster_files.node.config.changes[item].action }}"
+  when: "'node_settings' in __cluster_steps"

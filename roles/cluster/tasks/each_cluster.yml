@@ -16,6 +16,8 @@
 - name: Work on the clusters
   vars:
     __cluster_own_stages: "{{ __cluster_scopes.stages | selectattr('hosts', 'contains', inventory_hostname) | list }}"
+    # Phase -> arguments, for the steps of the plan that this host has. In a turn, it has only those of the turn.
+    __cluster_steps: "{{ __cluster_plan.steps[inventory_hostname] }}"
   block:
     - name: Change one cluster after the other
       ansible.builtin.include_tasks: "{{ cluster_file }}"

@@ -7,10 +7,9 @@
   steadfast.ha.node_apply:
     change: "{{ __cluster_files.node.config.changes[item] }}"
     step: record
-  loop: "{{ __cluster_files.node.config.install | reject('eq', 'firewall') | list }}"
+  loop: "{{ __cluster_steps.node_packages.changes }}"
 
 - name: Install packages
   ansible.builtin.include_tasks: ../../cluster/tasks/install_packages.yml
   vars:
-    cluster_packages: "{{ __cluster_files.node.config.packages }}"
-  when: __cluster_files.node.config.packages | length > 0
+    cluster_packages: "{{ __cluster_steps.node_packages.packages }}"

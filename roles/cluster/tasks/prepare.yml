@@ -3,10 +3,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Install what the settings need, such as nftables or chrony
-  when: __cluster_plan.node.installs
+  when: "'node_packages' in __cluster_plan.phases"
   block:
     - name: Install the packages for the settings
       ansible.builtin.include_tasks: ../../cluster/tasks/install_for_node.yml
+      when: "'node_packages' in __cluster_steps"
 
     - name: Read the nodes again, because a package can bring files that the settings change
       ansible.builtin.include_tasks: ../../cluster/tasks/plan.yml
@@ -21,7 +22,7 @@
 
     - name: Check that these settings are in force
       ansible.builtin.include_tasks: ../../cluster/tasks/check_node.yml
-      when: __cluster_plan.node.checks_health
+      when: __cluster_plan.checks_node
 
     - name: Repeat the checks that had to wait for names or ports
       ansible.builtin.include_tasks: ../../cluster/tasks/plan.yml

@@ -2,16 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# For cluster_hosts: hosts that have left the cluster, and are stopped.
-# A system may give cluster_secrets (more files that go) and cluster_advice (what to replace if a host keeps them).
+# For the phase remove_secrets.
 - name: Remove the secrets from nodes that have left the cluster
   steadfast.ha.cluster_uninstall:
     system: "{{ __cluster_stage.system }}"
     step: secrets
     footprint: "{{ __cluster_plan.footprints[inventory_hostname] }}"
-    more_files: "{{ cluster_secrets | default([]) }}"
+    more_files: "{{ __cluster_steps.remove_secrets.more_files | default([]) }}"
   delegate_to: "{{ item }}"
-  loop: "{{ cluster_hosts }}"
+  loop: "{{ __cluster_steps.remove_secrets.hosts }}"
   register: __cluster_secrets
   ignore_unreachable: true
   # Otherwise an unreachable host ends the play here, with success.
@@ -22,8 +21,7 @@
   ansible.builtin.debug:
     msg: >-
       WARNING: {{ item.item }} has left the cluster, and still has its secrets ({{ item.msg | default('the module has failed') | trim }}).
-      {{ cluster_advice | default('Replace them with steadfast.ha.' ~ __cluster_stage.system ~ '_rotate') }}{{
-      ' -e ha_secrets=ca, and then with -e ha_secrets=password' if __cluster_stage.system == 'elasticsearch' else '' }}.
+      {{ __cluster_steps.remove_secrets.advice | default('Replace them with steadfast.ha.' ~ __cluster_stage.system ~ '_rotate') }}.
   loop: "{{ __cluster_secrets.results | default([]) | rejectattr('paths', 'defined') | list }}"
   loop_control:
     label: "{{ item.item }}"

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Runs cluster_turn_file, a task file of the system, for each turn of the plan. It reads its arguments as cluster_turn.
+# Runs cluster_turn_file, a task file of the system, for each turn of the plan. There, __cluster_steps has the steps of that turn.
 - name: Clear the recorded error of an earlier rolling change
   ansible.builtin.set_fact:
     __cluster_failure: ""

@@ -6,12 +6,11 @@
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
 - name: Apply the rolling change to the next node
-  when: inventory_hostname in __cluster_plan.turns[__cluster_turn_number].hosts
+  when: inventory_hostname in __cluster_plan.turns[__cluster_turn_number].steps
   # The next task stops the hosts of this cluster, and no others.
   any_errors_fatal: false
   vars:
-    cluster_turn: "{{ __cluster_plan.turns[__cluster_turn_number].hosts[inventory_hostname] }}"
-    cluster_turn_kind: "{{ __cluster_plan.turns[__cluster_turn_number].kind }}"
+    __cluster_steps: "{{ __cluster_plan.turns[__cluster_turn_number].steps[inventory_hostname] }}"
   block:
     - name: Change {{ __cluster_plan.turns[__cluster_turn_number].name }}
       ansible.builtin.include_tasks: "{{ cluster_turn_file }}"
@@ -27,7 +26,7 @@
   vars:
     cluster_error: "STOPPED: the change of {{ __cluster_turn.name }} failed {{ __cluster_failures | join('; ') }} -- {{ __cluster_progress }}"
     __cluster_turn: "{{ __cluster_plan.turns[__cluster_turn_number] }}"
-    __cluster_failures: "{{ __cluster_turn.hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) }}"
+    __cluster_failures: "{{ __cluster_turn.steps | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) }}"
     __cluster_names: "{{ __cluster_plan.turns | map(attribute='name') | list }}"
     __cluster_before: "{{ __cluster_names[:__cluster_turn_number] | reject('eq', __cluster_turn.name) | unique | list }}"
     __cluster_after: "{{ __cluster_names[__cluster_turn_number:] | reject('eq', __cluster_turn.name) | unique | list }}"

@@ -7,8 +7,8 @@
   steadfast.ha.cluster_uninstall:
     system: "{{ __cluster_stage.system }}"
     step: prepare
-    footprint: &footprint "{{ __cluster_host.state.footprint }}"
-    delete_data: &delete_data "{{ __cluster_plan.details.delete_data }}"
+    footprint: &footprint "{{ __cluster_steps.uninstall.footprint }}"
+    delete_data: &delete_data "{{ __cluster_steps.uninstall.delete_data }}"
 
 - name: Stop the units and remove the VIPs that the plan names, if any
   steadfast.ha.cluster_uninstall:

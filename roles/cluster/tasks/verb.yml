@@ -8,10 +8,10 @@
   block:
     - name: Begin the verb {{ ha_verb }}
       ansible.builtin.set_fact:
-        __cluster_phase: ""
+        __cluster_round: ""
 
-    - name: Run the first phase
-      ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/phase.yml"
+    - name: Run the first round
+      ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/round.yml"
 
     - name: Report the result
       ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/result.yml"

@@ -5,6 +5,7 @@
 # The last task of a turn. The plan says what is expected of this node before the next one is changed.
 - name: Wait until this node is healthy
   steadfast.ha.cluster_wait:
-    expected: "{{ cluster_turn.expected | default({}) }}"
+    expected: "{{ __cluster_steps.wait.expected }}"
   # turn.yml stops the run with the reason. A failure here would print it a second time.
   register: __cluster_turn_result
+  when: "'wait' in __cluster_steps"

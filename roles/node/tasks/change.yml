@@ -14,21 +14,23 @@
 
 - name: Carry out the plan, and end the play if one host fails
   any_errors_fatal: true
+  vars:
+    __cluster_steps: "{{ __cluster_plan.steps[inventory_hostname] }}"
   block:
     # First, because the package archive may be reached by the new network only.
     - name: Change the network
       ansible.builtin.include_tasks: network.yml
-      when: __cluster_plan.prepares and __cluster_plan.node.new_networks | length > 0
+      when: "'node_network' in __cluster_steps"
 
     - name: Install packages
       ansible.builtin.include_tasks: ../../cluster/tasks/install_for_node.yml
-      when: __cluster_plan.node.installs
+      when: "'node_packages' in __cluster_steps"
 
     - name: Read the nodes again, because a package can bring files that the other steps change
       ansible.builtin.include_tasks: ../../cluster/tasks/plan_node.yml
       vars:
         cluster_done: packages
-      when: __cluster_plan.node.installs
+      when: "'node_packages' in __cluster_plan.phases"
 
     - name: Configure the nodes, and check them
       ansible.builtin.include_tasks: configure.yml

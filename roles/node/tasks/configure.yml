@@ -8,13 +8,14 @@
 - name: Create SSH keys, and log in to iSCSI targets
   steadfast.ha.node_apply:
     change: "{{ __cluster_files.node.config.changes[item] }}"
-  loop: "{{ __cluster_files.node.config.early }}"
+  loop: "{{ __cluster_steps.node_early.changes }}"
+  when: "'node_early' in __cluster_steps"
 
 - name: Read the nodes again, because the other steps need the keys and disks
   ansible.builtin.include_tasks: ../../cluster/tasks/plan_node.yml
   vars:
     cluster_done: packages
-  when: __cluster_plan.node.has_early_steps
+  when: "'node_early' in __cluster_plan.phases"
 
 - name: Make the other changes
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/configure_node.yml"
@@ -25,8 +26,8 @@
 - name: Gather the new name and addresses for the roles that follow
   ansible.builtin.setup:
     gather_subset: ['!all', '!min', network, platform]
-  when: __cluster_plan.node.changes_facts
+  when: __cluster_plan.changes_facts
 
 - name: Check that the prerequisites work
   ansible.builtin.include_tasks: ../../cluster/tasks/check_node.yml
-  when: __cluster_plan.node.checks_health
+  when: __cluster_plan.checks_node

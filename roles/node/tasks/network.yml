@@ -4,9 +4,9 @@
 
 # All nodes change together, because each needs the others for its test. If the run ends here, their timers roll them back.
 - name: Change the network
-  when: "'network' in __cluster_files.node.config.changes"
   vars:
-    __node_problems: "{{ __cluster_plan.node.new_networks | map('extract', hostvars, ['__node_network_test', 'problems']) | flatten }}"
+    __node_changing: "{{ __cluster_plan.steps | dict2items | selectattr('value.node_network', 'defined') | map(attribute='key') | list }}"
+    __node_problems: "{{ __node_changing | map('extract', hostvars, ['__node_network_test', 'problems']) | flatten }}"
   block:
     - name: Set the rollback timer, and change the network
       steadfast.ha.node_apply:

@@ -8,7 +8,7 @@
 
 - name: Take snapshots before an upgrade or a switch of TLS
   ansible.builtin.include_tasks: snapshot.yml
-  when: __cluster_plan.details.snapshots is defined
+  when: "'snapshot' in __cluster_steps"
 
 # Before any instance gets it: a password that this run has generated must survive an interruption.
 - name: Write the password file
@@ -18,59 +18,63 @@
         content: "{{ __redis_cluster_config.passwords[0] }}\n"
         mode: "0600"
   diff: false
-  when: __cluster_plan.details.writes_password
+  when: "'password' in __cluster_steps"
 
-- name: Switch TLS in all instances at once
+- name: Switch TLS, all at once
   steadfast.ha.redis_cluster_step:
     step: switch_tls
     config: "{{ __redis_cluster_config }}"
-    tls_switches: "{{ __cluster_plan.details.tls_switches }}"
-    ports: ["{{ __cluster_plan.details.tls_port }}"]
-  when: __cluster_plan.details.tls_switches is defined and inventory_hostname == __cluster_plan.details.tls_host
+    tls_switches: "{{ __cluster_steps.switch_tls.switches }}"
+    ports: ["{{ __cluster_steps.switch_tls.port }}"]
+  when: "'switch_tls' in __cluster_steps"
 
+# In the plan: copy its data; take a snapshot of N keys, keep a copy.
 - name: Back up the data that instances would lose when they start
   steadfast.ha.redis_cluster_step:
     step: copy_data
     config: "{{ __redis_cluster_config }}"
-    ports: "{{ __cluster_plan.details.backed_up[inventory_hostname] }}"
-    rollback_dir: "{{ __cluster_values.by_host[inventory_hostname].rollback_dir }}-discarded"
-  when: __cluster_plan.details.copies_data
+    ports: "{{ __cluster_steps.copy_data.ports }}"
+    rollback_dir: "{{ __cluster_steps.copy_data.directory }}"
+  when: "'copy_data' in __cluster_steps"
 
+# In the plan: start; reload; prepare the restarts; and what happens to the data of an instance when it starts, such as set its data aside.
 - name: Write the files, start the new instances, and reload the others
   steadfast.ha.redis_cluster_step:
     step: apply
     config: "{{ __redis_cluster_config }}"
-    actions: "{{ __cluster_plan.details.actions[inventory_hostname] }}"
-    preparations: "{{ __cluster_plan.details.preparations[inventory_hostname] }}"
-  when: __cluster_plan.details.applies
+    actions: "{{ __cluster_steps.apply.actions }}"
+    preparations: "{{ __cluster_steps.apply.preparations }}"
+  when: "'apply' in __cluster_steps"
 
+# In the plan: take over without a vote.
 - name: Promote the replicas that have better data than their master
   ansible.builtin.include_tasks: take_over.yml
-  when: __cluster_plan.details.promotes
+  when: "'take_over' in __cluster_plan.phases"
 
+# In the plan: change; repair; fail over; take masters back; promote a replica without a vote.
 - name: Form the cluster, or change its masters, replicas and slots
   ansible.builtin.include_tasks: change_topology.yml
-  when: __cluster_plan.details.changes_topology
+  when: "'topology' in __cluster_plan.phases"
 
+# In the plan: restart; fail over, restart, fail back.
 - name: Restart one instance at a time
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
     cluster_turn_file: restart_instance.yml
-  when: __cluster_plan.turns | length > 0
+  when: "'restart' in __cluster_plan.phases"
 
 - name: Stop the instances that have left the cluster
   ansible.builtin.include_tasks: retire.yml
-  when: __cluster_plan.details.retires
+  when: "'retire' in __cluster_steps"
 
+# In the plan: promote new instances.
 - name: Spread the masters over the machines
   module_defaults:
     group/steadfast.ha.redis_cluster: "{{ __redis_cluster_connection }}"
   steadfast.ha.redis_cluster:
     state: spread
-    targets: "{{ __cluster_plan.details.new }}"
-  when:
-    - __cluster_plan.details.spreads
-    - __redis_cluster_config.is_coordinator
+    targets: "{{ __cluster_steps.spread.targets }}"
+  when: "'spread' in __cluster_steps"
 
 - name: Finish the change of the firewall
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/close_firewall.yml"

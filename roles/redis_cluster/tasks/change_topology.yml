@@ -11,15 +11,15 @@
     target_role: "{{ __redis_cluster_config.goal.target_role }}"
     leaving: "{{ __redis_cluster_config.goal.leaving }}"
     allowed_repairs: "{{ __redis_cluster_config.goal.allowed_repairs }}"
-    planned_losses: "{{ __cluster_plan.details.planned_losses }}"
+    planned_losses: "{{ __cluster_steps.topology.planned_losses }}"
     allow_data_move: "{{ __redis_cluster_config.goal.allow_data_move }}"
     check_memory: "{{ __redis_cluster_config.goal.check_memory }}"
-    batch_keys: "{{ redis_cluster_move_batch }}"
-    pause_ms: "{{ redis_cluster_move_pause }}"
-    progress_file: "{{ redis_cluster_runtime_dir }}/progress.json"
-    keep_dir: "{{ redis_cluster_data_dir }}/discarded"
+    batch_keys: "{{ __cluster_steps.topology.batch_keys }}"
+    pause_ms: "{{ __cluster_steps.topology.pause_ms }}"
+    progress_file: "{{ __cluster_steps.topology.progress_file }}"
+    keep_dir: "{{ __cluster_steps.topology.keep_dir }}"
   register: __redis_cluster_topology
-  when: __redis_cluster_config.is_coordinator
+  when: "'topology' in __cluster_steps"
   # The next task prints the reason once.
   failed_when: false
 
@@ -27,12 +27,12 @@
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
     cluster_error: "{{ __redis_cluster_result.msg | default('The module redis_cluster has crashed. Run again with -v') }}"
-    __redis_cluster_result: "{{ hostvars[__cluster_plan.details.coordinator]['__redis_cluster_topology'] | default({}) }}"
+    __redis_cluster_result: "{{ hostvars[__redis_cluster_config.coordinator]['__redis_cluster_topology'] | default({}) }}"
   when:
     # Since ansible-core 2.19, a module that has crashed has no msg.
     - __redis_cluster_result.msg is defined or __redis_cluster_result.failed_when_suppressed_exception is defined
     # The restarts may be what the cluster needs. The run still ends with the health check.
-    - not __cluster_plan.details.tolerates_failed_repair
+    - not __cluster_plan.steps[__redis_cluster_config.coordinator].topology.tolerates_failure
 
 - name: Show the changes of the topology
   ansible.builtin.debug:

@@ -24,15 +24,15 @@
     - name: Read the snapshot, and {{ __redis_cluster_pass[0] ~ " its keys" }}
       steadfast.ha.redis_restore:
         file: "{{ __redis_cluster_upload.path }}"
-        binary: "{{ redis_cluster_binary }}"
-        user: "{{ redis_cluster_service_user }}"
-        replace: "{{ redis_cluster_restore_replaces | default(false) }}"
-        config_file: "{{ __cluster_plan.details.config_file }}"
+        binary: "{{ __redis_cluster_config.server.binary }}"
+        user: "{{ __redis_cluster_config.server.user }}"
+        replace: "{{ __cluster_steps.restore.replaces }}"
+        config_file: "{{ __cluster_steps.restore.config_file }}"
         check_memory: "{{ __redis_cluster_config.goal.check_memory }}"
-        spaces: "{{ __cluster_plan.details.spaces }}"
+        spaces: "{{ __cluster_steps.restore.spaces }}"
         reserved: >-
           {{ __redis_cluster_restored.reserved
-          if __redis_cluster_is_checking | bool and __redis_cluster_snapshot != __cluster_plan.details.files[0] else {} }}
+          if __redis_cluster_is_checking | bool and __redis_cluster_snapshot != __cluster_steps.restore.files[0] else {} }}
       check_mode: "{{ __redis_cluster_is_checking }}"
       register: __redis_cluster_restored
 

@@ -6,9 +6,8 @@
   steadfast.ha.on_controller:
     module: ansible.builtin.stat
     arguments: {path: "{{ item }}", checksum_algorithm: sha256, follow: true, get_mime: false}
-  loop: "{{ __cluster_plan.details.checksums | list }}"
+  loop: "{{ __cluster_steps.restore.checksums | list }}"
   register: __redis_cluster_sums
-  run_once: true
 
 - name: Refuse a snapshot that has changed since the backup
   ansible.builtin.fail:
@@ -18,15 +17,14 @@
   loop: "{{ __redis_cluster_sums.results }}"
   loop_control:
     label: "{{ item.item }}"
-  when: item.stat.checksum | default('') != __cluster_plan.details.checksums[item.item]
+  when: item.stat.checksum | default('') != __cluster_steps.restore.checksums[item.item]
 
 # Each is uploaded twice, so that no node needs disk space for the whole backup.
 - name: Check all snapshots, and then restore one at a time
   ansible.builtin.include_tasks: copy_snapshot.yml
-  loop: "{{ __cluster_plan.details.passes | product(__cluster_plan.details.files) | list }}"
+  loop: "{{ __cluster_steps.restore.passes | product(__cluster_steps.restore.files) | list }}"
   loop_control:
     loop_var: __redis_cluster_pass
   vars:
     __redis_cluster_is_checking: "{{ __redis_cluster_pass[0] == 'check' }}"
     __redis_cluster_snapshot: "{{ __redis_cluster_pass[1] }}"
-  when: inventory_hostname == __cluster_plan.details.coordinator

@@ -8,14 +8,14 @@
     module: steadfast.ha.node_files
     arguments:
       files:
-        - {path: ["{{ __cluster_plan.details.draft }}"], state: absent, is_recursive: true}
+        - {path: ["{{ __cluster_steps.backup.draft }}"], state: absent, is_recursive: true}
   run_once: true
 
 - name: Create the backup directory
   steadfast.ha.on_controller:
     module: ansible.builtin.file
     arguments:
-      path: "{{ __cluster_plan.details.draft }}"
+      path: "{{ __cluster_steps.backup.draft }}"
       state: directory
       mode: "0700"
   run_once: true
@@ -25,7 +25,7 @@
     module: ansible.builtin.copy
     arguments:
       content: "*\n"
-      dest: "{{ __cluster_plan.details.draft }}/.gitignore"
+      dest: "{{ __cluster_steps.backup.draft }}/.gitignore"
       mode: "0600"
   run_once: true
 
@@ -35,13 +35,13 @@
       steadfast.ha.redis_cluster_step:
         step: snapshot
         config: "{{ __redis_cluster_config }}"
-        ports: "{{ __cluster_plan.details.snapshots[inventory_hostname] }}"
+        ports: "{{ __cluster_steps.backup.ports }}"
       register: __redis_cluster_saved
 
     - name: Fetch the RDB snapshots to the controller
       steadfast.ha.fetch_large_file:
         src: "{{ __redis_cluster_saved.snapshots[item] }}"
-        dest: "{{ __cluster_plan.details.draft }}/{{ inventory_hostname }}-{{ item }}.rdb"
+        dest: "{{ __cluster_steps.backup.draft }}/{{ inventory_hostname }}-{{ item }}.rdb"
       loop: "{{ __redis_cluster_saved.snapshots | list }}"
       register: __redis_cluster_fetched
   always:
@@ -55,18 +55,18 @@
   steadfast.ha.on_controller:
     module: ansible.builtin.copy
     arguments:
-      content: "{{ __cluster_plan.details['index'] | combine({'sha256': __redis_cluster_files | items2dict('name', 'sha256')}) | to_nice_json }}\n"
-      dest: "{{ __cluster_plan.details.draft }}/shards.json"
+      content: "{{ __cluster_steps.backup['index'] | combine({'sha256': __redis_cluster_files | items2dict('name', 'sha256')}) | to_nice_json }}\n"
+      dest: "{{ __cluster_steps.backup.draft }}/shards.json"
       mode: "0600"
   vars:
-    __redis_cluster_files: "{{ __cluster_plan.details.snapshots | map('extract', hostvars, ['__redis_cluster_fetched', 'results']) | flatten }}"
+    __redis_cluster_files: "{{ __cluster_steps.backup.hosts | map('extract', hostvars, ['__redis_cluster_fetched', 'results']) | flatten }}"
   run_once: true
 
 - name: Give the complete backup its name
   steadfast.ha.on_controller:
     module: ansible.builtin.command
     arguments:
-      argv: [mv, --, "{{ __cluster_plan.details.draft }}", "{{ __cluster_plan.details.directory }}"]
+      argv: [mv, --, "{{ __cluster_steps.backup.draft }}", "{{ __cluster_steps.backup.directory }}"]
       expand_argument_vars: false
   changed_when: true
   run_once: true

@@ -7,36 +7,32 @@
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
     cluster_turn_file: mark_instances.yml
-  when: __cluster_verb in ['undrain', 'move'] and __cluster_plan.turns | length > 0
+  when: "'mark_before' in __cluster_plan.phases"
 
-- name: Hand masters over
-  ansible.builtin.include_tasks: change_topology.yml
-  when: __cluster_verb in ['drain', 'undrain', 'move'] and __cluster_plan.details.changes_topology
+- name: Save the valid passwords, or delete the former password
+  steadfast.ha.node_files:
+    files:
+      - path: ["{{ __cluster_steps.rotation.path }}"]
+        content: "{{ __cluster_steps.rotation.content }}"
+        is_base64: true
+        mode: "0600"
+  diff: false
+  when: "'rotation' in __cluster_steps"
+
+- name: Hand masters over, restart the instances, or load the new secrets
+  ansible.builtin.include_tasks: change.yml
+  when: "'backup' not in __cluster_plan.phases and 'restore' not in __cluster_plan.phases"
 
 - name: Keep the replicas of the drained node from taking over
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
     cluster_turn_file: mark_instances.yml
-  when: __cluster_verb == 'drain' and __cluster_plan.turns | length > 0
+  when: "'mark_after' in __cluster_plan.phases"
 
-- name: Save the passwords that are valid until ha_revoke
-  steadfast.ha.node_files:
-    files:
-      - path: ["{{ redis_cluster_config_dir }}/rotation"]
-        content: "{{ (__cluster_values.by_host[inventory_hostname].rotation + ['']) | join('\n') | b64encode }}"
-        is_base64: true
-        mode: "0600"
-  diff: false
-  when: __cluster_plan.details.writes_rotation | default(false)
-
-- name: Restart the instances, or load the new secrets
-  ansible.builtin.include_tasks: change.yml
-  when: __cluster_verb in ['restart', 'rotate']
-
-- name: Fetch a backup
+- name: Take a snapshot of each master, and fetch the backup
   ansible.builtin.include_tasks: fetch_snapshots.yml
-  when: __cluster_verb == 'backup'
+  when: "'backup' in __cluster_steps"
 
-- name: Restore a backup
+- name: Read all snapshots of a backup, and copy keys
   ansible.builtin.include_tasks: copy_snapshots.yml
-  when: __cluster_verb == 'restore'
+  when: "'restore' in __cluster_steps"

@@ -7,10 +7,8 @@
   steadfast.ha.redis_cluster_step:
     step: retire
     config: "{{ __redis_cluster_config }}"
-    ports: "{{ __cluster_plan.details.retired[inventory_hostname] }}"
+    ports: "{{ __cluster_steps.retire.ports }}"
 
 - name: Remove the password from a node whose last instance has left
   ansible.builtin.include_tasks: ../../cluster/tasks/remove_secrets.yml
-  vars:
-    cluster_hosts: ["{{ inventory_hostname }}"]
-  when: __redis_cluster_config.instances | length == 0
+  when: "'remove_secrets' in __cluster_steps"

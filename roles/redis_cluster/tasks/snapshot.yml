@@ -6,10 +6,10 @@
   steadfast.ha.redis_cluster_step:
     step: snapshot
     config: "{{ __redis_cluster_config }}"
-    ports: "{{ __cluster_plan.details.snapshots[inventory_hostname] }}"
-    rollback_dir: "{{ __cluster_values.by_host[inventory_hostname].rollback_dir }}"
+    ports: "{{ __cluster_steps.snapshot.ports }}"
+    rollback_dir: "{{ __cluster_steps.snapshot.directory }}"
 
 - name: Show how to roll back
   ansible.builtin.debug:
-    msg: "{{ __cluster_plan.details.rollback }}"
+    msg: "{{ __cluster_steps.snapshot.rollback }}"
   run_once: true

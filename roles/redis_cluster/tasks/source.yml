@@ -6,13 +6,13 @@
 - name: Create the build directory
   steadfast.ha.node_files:
     files:
-      - {path: ["{{ __redis_cluster_build }}"], state: directory, mode: "0700"}
+      - {path: ["{{ __cluster_steps.build.directory }}"], state: directory, mode: "0700"}
 
 - name: Fetch the source and compare its checksum
   ansible.builtin.get_url:
-    url: "{{ redis_cluster_source.url }}"
-    dest: "{{ __redis_cluster_build }}/source.tar.gz"
-    checksum: "{{ redis_cluster_source.checksum }}"
+    url: "{{ __cluster_steps.build.url }}"
+    dest: "{{ __cluster_steps.build.directory }}/source.tar.gz"
+    checksum: "{{ __cluster_steps.build.checksum }}"
     mode: "0644"
 
 - name: Install the build dependencies
@@ -22,8 +22,8 @@
 
 - name: Unpack the source
   ansible.builtin.unarchive:
-    src: "{{ __redis_cluster_build }}/source.tar.gz"
-    dest: "{{ __redis_cluster_build }}"
+    src: "{{ __cluster_steps.build.directory }}/source.tar.gz"
+    dest: "{{ __cluster_steps.build.directory }}"
     remote_src: true
     # Root runs these files, so they must not belong to the user ids in the archive.
     extra_opts: [--strip-components=1, --no-same-owner, --no-same-permissions]
@@ -33,13 +33,13 @@
   ansible.builtin.command:
     cmd: >-
       make --jobs={{ ansible_facts['processor_vcpus'] | default(1) }} BUILD_TLS=yes USE_SYSTEMD=yes
-      PREFIX={{ __redis_cluster_prefix }} install
-    chdir: "{{ __redis_cluster_build }}"
-    creates: "{{ redis_cluster_binary }}"
+      PREFIX={{ __cluster_steps.build.prefix }} install
+    chdir: "{{ __cluster_steps.build.directory }}"
+    creates: "{{ __redis_cluster_config.server.binary }}"
 
 # A user that a package has created stays as it is.
 - name: Create the user that instances run as
   ansible.builtin.command:
-    argv: [systemd-sysusers, --inline, "u {{ redis_cluster_service_user }} -"]
+    argv: [systemd-sysusers, --inline, "u {{ __redis_cluster_config.server.user }} -"]
   register: __redis_cluster_user
   changed_when: __redis_cluster_user.stderr | length > 0

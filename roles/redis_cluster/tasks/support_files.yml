@@ -11,15 +11,9 @@
 - name: Load the unit of the watchers
   ansible.builtin.systemd_service:
     daemon_reload: true
-  when: __cluster_files.validation.support_files | select('search', '[.]service$') | list | length > 0
+  when: "'load_units' in __cluster_steps"
 
 - name: Apply the setting for huge pages
   ansible.builtin.command:
-    argv: [systemd-tmpfiles, --create, "{{ redis_cluster_tmpfiles_path }}"]
+    argv: [systemd-tmpfiles, --create, "{{ __cluster_steps.support_files.tmpfiles_path }}"]
   changed_when: false
-
-- name: Disable the default Redis service of the package
-  ansible.builtin.systemd_service:
-    name: "{{ __redis_cluster_config.server.package_unit }}"
-    enabled: false
-  when: __cluster_files.validation.disables_package_unit

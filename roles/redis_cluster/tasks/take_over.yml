@@ -6,11 +6,13 @@
   steadfast.ha.redis_cluster_step:
     step: take_over
     config: "{{ __redis_cluster_config }}"
-    ports: "{{ __cluster_plan.details.promoted[inventory_hostname] }}"
+    ports: "{{ __cluster_steps.take_over.ports }}"
+  when: "'take_over' in __cluster_steps"
 
 - name: Start the instances that had to wait until the replicas were promoted
   steadfast.ha.redis_cluster_step:
     step: apply
     config: "{{ __redis_cluster_config }}"
-    actions: "{{ __cluster_plan.details.deferred_actions[inventory_hostname] }}"
-    preparations: "{{ __cluster_plan.details.preparations[inventory_hostname] }}"
+    actions: "{{ __cluster_steps.apply_later.actions }}"
+    preparations: "{{ __cluster_steps.apply_later.preparations }}"
+  when: "'apply_later' in __cluster_steps"

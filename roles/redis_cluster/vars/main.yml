@@ -5,10 +5,6 @@
 # From the other files of this directory. See docs/distributions.md.
 __redis_cluster_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('redis_cluster') }}"
 
-__redis_cluster_name: "{{ redis_cluster_flavour }}-{{ redis_cluster_source.version | default('') }}"
-__redis_cluster_build: /usr/local/src/steadfast-{{ __redis_cluster_name }}
-__redis_cluster_prefix: "{{ redis_cluster_source_prefix }}/{{ __redis_cluster_name }}"
-
 # What the system needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
 __redis_cluster_names: ["{{ redis_cluster_address }}"]
 __redis_cluster_needs:
@@ -34,11 +30,12 @@ __redis_cluster_labels: >-
 
 # The rendered files of this node, and the other arguments of its modules.
 __redis_cluster_config: "{{ __cluster_files.config }}"
-# Only the values of the coordinator list all instances.
-__redis_cluster_coordinator: "{{ __cluster_values.by_host[inventory_hostname].coordinator }}"
-__redis_cluster_nodes: "{{ __cluster_values.by_host[__redis_cluster_coordinator].connection.nodes }}"
+# Only the coordinator has the list of all instances. In the plan, a list for each host would fill the memory.
+__redis_cluster_nodes: "{{ hostvars[__redis_cluster_config.coordinator]['__cluster_files'].config.connection.nodes }}"
 __redis_cluster_connection: "{{ __redis_cluster_config.connection | combine({'nodes': __redis_cluster_nodes}) }}"
-# The health checks compare each node with all instances. In the plan, a list for each host would fill the memory.
-__redis_cluster_expected: "{{ {'nodes': __redis_cluster_nodes} if __cluster_values.by_host is defined else {} }}"
 # For the time of a restart, an instance with "role: replica" may take over, too.
 __redis_cluster_nodes_in_turn: "{{ __redis_cluster_nodes | map('combine', {'role': 'any'}) | list }}"
+# The health checks compare each node with all instances. Verify renders no files, so it has only the values.
+__redis_cluster_expected: >-
+  {{ {'nodes': __cluster_values.by_host[__cluster_values.by_host[inventory_hostname].coordinator].connection.nodes}
+  if __cluster_values.by_host is defined else {} }}

@@ -122,7 +122,7 @@ def test_a_new_cluster_gets_all_data_of_users_from_a_default_backup(
     assert f"Restored from {repository}/all" in result.outcome
     assert {name: count(empty_client, name) for name in data} == data
     assert count(empty_client, "current") == 1
-    assert not plan(empty_client, "restore", repository).steps
+    assert not plan(empty_client, "restore", repository).rows
     if "events" in data:
         assert count(empty_client, "all-events") == 50
         (warning,) = result.warnings

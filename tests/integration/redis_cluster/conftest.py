@@ -259,7 +259,7 @@ class Servers:
                 holders.append(DataHolder(name, address, data, lacks_aof=lacks_aof))
         starts = plan_starts(holders, desired.allowed_repairs)
         raise_errors(starts.errors)
-        self.history.append([f"{step.node}: {step.action}" for step in starts.steps])
+        self.history.append([f"{step.node}: {step.action}" for step in starts.rows])
         for name in starts.backed_up:
             back_up_data_files(self.read_config(addresses[name]), f"{self.keep_dir}/{name}-{time.monotonic_ns()}")
         for is_held in (False, True):

@@ -111,7 +111,7 @@ class Machine:
         run.hosts = {"n1": run.hosts["n1"]}
         run.states = {"n1": run.states["n1"]}
         run.inventory = {"n2": {"address": "192.0.2.2"}, "n3": {"address": "192.0.2.3"}}
-        return {**check_run(run).configs["n1"], "is_coordinator": False}
+        return {**check_run(run).nodes["n1"].config, "is_coordinator": False}
 
     def change(self, **changes: Any) -> str:
         """Do what the role does. Return the action, or 'refused: why'."""

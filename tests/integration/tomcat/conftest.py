@@ -231,19 +231,23 @@ class Site:
         keys = {host: node.place / "files" / KEY_FILE for host, node in self.tomcats.items()}
         files = {host: {str(path): path.read_bytes()} for host, path in keys.items() if path.exists()}
         cluster = make_run(hosts, self.read_states(), files, **{**shared, **self.planned}).render()
-        for config in filter(None, (config["tomcat"] for config in cluster.configs.values())):
+        for config in filter(None, (node.config["tomcat"] for node in cluster.nodes.values())):
             for path in (path for entry in config["installation"]["directories"] for path in entry["path"]):
                 os.makedirs(path, exist_ok=True)
             for entry in config["installation"]["archives"].values():
                 Path(entry["path"]).write_bytes(Path(entry["file"]).read_bytes())
-        validations = {host: validate.validate(node.run, cluster.configs[host]) for host, node in self.nodes.items()}
-        self.cluster = dataclasses.replace(cluster, validations=validations, request=Request(consent(*accept)))
+        validations = {
+            host: validate.validate(node.run, cluster.nodes[host].config) for host, node in self.nodes.items()
+        }
+        self.cluster = dataclasses.replace(
+            cluster.add_results(validation=validations), request=Request(consent(*accept))
+        )
         return decide(TOMCAT, self.cluster).plan
 
     def run_task(self, task: str, host: str, arguments: Any, timeout_s: float = TIMEOUT_S) -> str:
         """Do what a task file of the role does on one host. Return why it failed, or ''."""
         run = self.nodes[host].run
-        config = self.cluster.configs[host]
+        config = self.cluster.nodes[host].config
         if task == "wait_members":
             check = arguments.get("copy_check")
             return "; ".join(service.wait_for_members(run, "steadfast-tomcat", arguments["peers"], timeout_s, check))
@@ -275,7 +279,7 @@ class Site:
                 assert self.run_task(task, host, arguments) == ""
         self.variables = self.planned
         for host, node in self.nodes.items():
-            node.expected = self.cluster.configs[host]["expected"]
+            node.expected = self.cluster.nodes[host].config["expected"]
 
 
 @pytest.fixture(scope="session")

@@ -117,7 +117,7 @@ def test_what_an_operator_has_drained_or_stopped_stays_so(site: Any) -> None:
     assert "it was stopped by hand" in str(site.read_states()["app3"]["problems"])
     (app3.base / "conf/logging.properties").write_text("")
     plan = site.plan(mod_jk_log_level="warn")
-    assert [step.action for step in plan.steps] == ["write files, leave stopped", "reload Apache"]
+    assert [step.action for step in plan.rows] == ["write files, leave stopped", "reload Apache"]
     site.apply(plan)
     assert (app3.pid, read_activations(site)["app2"]) == (0, "disabled")
     assert (app3.base / "conf/logging.properties").read_text()
@@ -153,7 +153,7 @@ def test_the_private_tomcat_tells_a_missing_directory_from_a_wrong_setting(
     site: Any, options: dict[str, str], is_about_files: bool
 ) -> None:
     site.plan(valves=[{"class": "AccessLogValve", "options": options}])
-    config = site.cluster.configs["app1"]["tomcat"]
+    config = site.cluster.nodes["app1"].config["tomcat"]
     failure = try_instance(config["instances"]["main"], config["installation"]["home"], Account(0, 0))
     assert failure
     assert failure.is_about_files == is_about_files

@@ -87,7 +87,7 @@ def test_tomcats_that_start_at_once_lack_no_session_of_the_role(site: Any) -> No
         node.process = None
     (turn,) = (turn for turn in site.plan().turns if turn.kind == "instance")
     for host in site.tomcats:
-        site.cluster.configs[host]["tomcat"]["instances"]["main"]["pages"] = {"/shop": ["/shop/cart.jsp"]}
+        site.cluster.nodes[host].config["tomcat"]["instances"]["main"]["pages"] = {"/shop": ["/shop/cart.jsp"]}
     slow = site.tomcats["app1"]
     paths = [slow.base / "conf/Catalina/localhost/shop.xml", slow.base / "webapps/shop"]
     hidden = {path.rename(slow.place / path.name): path for path in paths}

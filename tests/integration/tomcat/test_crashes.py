@@ -36,7 +36,7 @@ def test_a_session_goes_on_if_the_answer_with_its_new_route_is_lost(site: Any) -
 @pytest.mark.slow
 def test_a_start_with_a_newer_archive_keeps_the_files_of_a_mount(site: Any, tmp_path: Path) -> None:
     node = site.tomcats["app3"]
-    config = site.cluster.configs["app3"]["tomcat"]
+    config = site.cluster.nodes["app3"].config["tomcat"]
     (tmp_path / "photo").touch()
     uploads = node.base / "webapps/shop/uploads"
     uploads.mkdir()

@@ -307,7 +307,7 @@ def test_after_writes_on_both_sides_of_a_cut_none_restarts_itself_and_a_restart_
     assert site.plan().turns == []
 
     plan = site.plan(environment={"CUT": "yes"}, accept=["session-writes-lost:app3/main"])
-    assert [step.node for step in plan.steps if "writes" in step.clients] == ["app3/main"]
+    assert [step.node for step in plan.rows if "writes" in step.clients] == ["app3/main"]
     site.apply(plan)
     majority_user.click()
     with pytest.raises(AssertionError, match="lost on the way"):

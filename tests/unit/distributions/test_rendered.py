@@ -16,7 +16,7 @@ import pytest
 import yaml
 from first_examples import SYSTEMS, make_facts, make_run
 from node_platforms import render_plan
-from pipeline_run import ROOT
+from pipeline_run import ROOT, collect_configs
 
 ROWS = yaml.safe_load((ROOT / "tests" / "platforms" / "rendered.yml").read_text(encoding="utf-8"))
 RELEASES = ["Debian 12", "Debian 13", "Ubuntu 22.04", "Ubuntu 24.04"]
@@ -167,11 +167,11 @@ def test_the_first_example_fits_the_distribution(row: dict[str, str]) -> None:
     facts = make_facts(release)
     list_packages = SYSTEMS[name].list_packages
     cluster = make_run(name, facts, **choose_variables(name, release, version)).render()
-    configs = list(cluster.configs.values())
+    configs = list(collect_configs(cluster).values())
     requests = []
     if list_packages:
-        for host, config in cluster.configs.items():
-            requests += list_packages(cluster.params[host], config, make_validation(config))
+        for node in cluster.nodes.values():
+            requests += list_packages(node.params, node.config, make_validation(node.config))
     rendered = Rendered(
         release,
         version,

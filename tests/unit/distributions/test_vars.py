@@ -67,20 +67,20 @@ def test_the_agents_of_an_inventory_get_the_names_of_the_distribution(release: s
     run = make_run("pacemaker", make_facts(release), pacemaker_agent_packages=agents, pacemaker_web_servers=[])
     # The example has fence_ipmilan. Debian's package of it does not require ipmitool.
     programs = ["ipmitool"] if release != "Rocky 9" else []
-    assert run.render().configs["web1"]["packages"]["agents"] == [*expected.split(), *programs]
+    assert run.render().nodes["web1"].config["packages"]["agents"] == [*expected.split(), *programs]
 
 
 def test_variables_replace_the_values_of_the_distribution() -> None:
     variables = {"packages": ["a"], "agent_packages": ["b"], "repository": "c", "environment_file": "/d"}
     run = make_run("pacemaker", make_facts("RHEL 9"), **{f"pacemaker_{name}": variables[name] for name in variables})
-    config = run.render().configs["web1"]
+    config = run.render().nodes["web1"].config
     assert config["packages"] == {"cluster": ["a"], "agents": ["b"], "repositories": ["c"]}
     assert config["environment"]["path"] == "/d"
 
 
 def test_pcs_and_the_quorum_device_are_installed_only_if_they_are_used() -> None:
     variables = {"pacemaker_manage_pcs": False, "pacemaker_qdevice": {"host": "192.0.2.9"}}
-    packages = make_run("pacemaker", make_facts("Debian 13"), **variables).render().configs["web1"]["packages"]
+    packages = make_run("pacemaker", make_facts("Debian 13"), **variables).render().nodes["web1"].config["packages"]
     assert packages["cluster"] == ["corosync", "pacemaker", "pacemaker-cli-utils", "corosync-qdevice"]
 
 
@@ -93,7 +93,7 @@ def test_pcs_and_the_quorum_device_are_installed_only_if_they_are_used() -> None
 )
 def test_el_9_has_valkey_and_a_module_stream_of_redis(variables: dict[str, str], packages: list[str]) -> None:
     run = make_run("redis_cluster", make_facts("Rocky 9"), **variables)
-    assert run.render().configs["db1"]["server"]["packages"] == packages
+    assert run.render().nodes["db1"].config["server"]["packages"] == packages
 
 
 @pytest.mark.parametrize(
@@ -105,7 +105,7 @@ def test_an_archive_of_elasticsearch_gets_tar_on_el(release: str, packages: list
     run = make_run(
         "elasticsearch", make_facts(release), **{f"elasticsearch_{key}": variables[key] for key in variables}
     )
-    assert run.render().configs["es1"]["packages"] == packages
+    assert run.render().nodes["es1"].config["packages"] == packages
 
 
 @pytest.mark.parametrize(

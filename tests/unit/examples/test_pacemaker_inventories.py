@@ -86,7 +86,7 @@ def test_an_example_inventory_gives_a_valid_cib(directory: Path) -> None:
 @pytest.mark.parametrize("file", [file for file in FENCING if "sbd" in file.stem], ids=lambda file: file.stem)
 def test_the_role_adds_a_valid_fence_device_for_sbd(file: Path) -> None:
     variables = {name: value for name, value in load_variables(file).items() if name.startswith("sbd_")}
-    configuration = make_run(3, **variables).check().configs["node1"]["configuration"]
+    configuration = make_run(3, **variables).check().nodes["node1"].config["configuration"]
     (agent,) = list_agents(compose(configuration, ["node1", "node2", "node3"]))
     assert agent in METADATA
 

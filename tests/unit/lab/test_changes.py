@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from typing import Optional
 
 import pytest
-from module_utils.pipeline.plan import Step, format_steps
+from module_utils.pipeline.plan import Step, format_rows
 from module_utils.uninstall.types import Footprint
 from steadfast_changes import LANDMARKS, FirstRun, Snapshot, find_leftovers, find_unplanned
 
@@ -90,7 +90,7 @@ def list_unplanned(*edits: Edit, steps: Sequence[Step] = STEPS, around_dpkg: Seq
     run = FirstRun(
         node="web1",
         nodes=["web1", "web2"],
-        output=f"TASK [Plan]\n{format_steps(steps)}\nok: [web1]\n\nTASK [install new, user new]\n",
+        output=f"TASK [Plan]\n{format_rows(steps)}\nok: [web1]\n\nTASK [install new, user new]\n",
         footprint=dataclasses.asdict(FOOTPRINT),
         before=make_snapshot(),
         around_dpkg=around_dpkg,

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from module_utils.node import addresses, host_firewall, layout, risks
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.types import Cluster
+from module_utils.pipeline.types import Cluster, build_nodes
 from node_plans import plan_hosts
 from node_platforms import build_params, build_state
 
@@ -127,7 +127,7 @@ def test_a_service_needs_a_port_for_its_clients(rule: str, variables: dict[str, 
 @pytest.mark.parametrize(("sources", "warnings"), [([], 1), (["192.0.2.0/24"], 0)])
 def test_a_store_that_no_client_reaches_gets_a_warning(sources: list[str], warnings: int) -> None:
     params = make_params(needs={"redis_cluster": {"firewall": {"client_ports": [7000], "client_sources": sources}}})
-    findings = risks.find_risks(Cluster(["a", "b"], params, make_states()))
+    findings = risks.find_risks(Cluster(["a", "b"], build_nodes(params, make_states())))
     assert len({finding.name for finding in findings if finding.rule == "no-client-sources"}) == warnings
 
 

@@ -137,9 +137,9 @@ def test_hosts_of_different_clusters_are_not_compared() -> None:
 
 def test_a_package_is_named_once() -> None:
     plan = make_plan(make_state(), packages=["nginx"])
-    assert [step.action for step in (*plan.install_steps, *plan.steps)] == ["install nginx"]
+    assert [step.action for step in (*plan.install_rows, *plan.rows)] == ["install nginx"]
     state = make_state(missing_packages=[], record={"packages": {"before": {"nginx": True}, "is_open": True}})
-    assert not make_plan(state, packages=["nginx"]).steps
+    assert [row.action for row in make_plan(state, packages=["nginx"]).rows] == ["record the installed packages"]
 
 
 @pytest.mark.parametrize("firewall", ["nftables", "ufw", "firewalld"])

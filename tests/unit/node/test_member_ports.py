@@ -16,7 +16,7 @@ from module_utils.node import addresses, layout, risks, uninstall
 from module_utils.node import state as node_state
 from module_utils.node.prerequisites import members
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.types import Cluster
+from module_utils.pipeline.types import Cluster, build_nodes
 from module_utils.uninstall.types import Footprint
 from node_plans import plan_hosts
 from node_platforms import build_params, build_state
@@ -155,7 +155,9 @@ def test_an_open_qnetd_is_reported(is_managed: bool, source: str, is_reported: b
     opening = {"name": "qnetd", "protocol": "tcp", "port": [5403], "from": [source]}
     params = {host: build_params(host, openings=[opening], manage_firewall=is_managed) for host in "ab"}
     states = make_states()
-    findings = risks.find_risks(Cluster(["a"], params, states, configs=plan_hosts(["a"], params, states)[1]))
+    findings = risks.find_risks(
+        Cluster(["a"], build_nodes(params, states)).add_results(config=plan_hosts(["a"], params, states)[1])
+    )
     assert any(finding.rule == "qnetd-open" for finding in findings) == is_reported
 
 

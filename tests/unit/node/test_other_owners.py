@@ -83,7 +83,7 @@ def test_the_file_has_the_units_of_all_systems_and_goes_with_the_last() -> None:
 
 
 def test_a_machine_without_needrestart_gets_no_file() -> None:
-    assert make_plan(build_state("Debian 12"), needs={"keepalived": {"units": ["keepalived"]}}).steps == []
+    assert make_plan(build_state("Debian 12"), needs={"keepalived": {"units": ["keepalived"]}}).rows == []
 
 
 def list_installations(tasks: Any, environment: str = "") -> Iterator[tuple[str, str]]:

@@ -20,8 +20,7 @@ from module_utils.node.plan import list_first_steps
 from module_utils.node.prerequisites import managers, table, updates
 from module_utils.node.state import find_named_links
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.types import Cluster
-from node_plans import EVERY_GATE, make_plan, plan_hosts, run_steps, simulate_run
+from node_plans import EVERY_GATE, make_plan, plan_hosts, simulate_run
 from node_platforms import SPEC, build_params, build_state, render_files
 from pipeline_run import collection_errors, load_options, resolve_variables
 from role_tasks import list_node_tasks
@@ -335,7 +334,7 @@ def test_a_running_system_keeps_its_openings(state: dict[str, Any]) -> None:
     with pytest.raises(ValidationError, match="would remove the openings while corosync"):
         make_plan({**running, "files": {layout.FIREWALL_TOOL: "installed"}})
     ignored = {"manage_firewall": True, "ignored_systems": ["pacemaker"]}
-    assert [bool(make_plan(one, **ignored).steps) for one in (running, state)] == [False, True]
+    assert [bool(make_plan(one, **ignored).rows) for one in (running, state)] == [False, True]
 
 
 def test_verify_finds_every_prerequisite_that_was_never_done(state: dict[str, Any]) -> None:
@@ -373,7 +372,7 @@ def test_a_wrong_time_stops_a_new_cluster_but_no_repair(state: dict[str, Any], t
     assert list_node_tasks(make_plan({**state, "is_container": True}, needs=needs)) == []
     assert simulate_run(state, needs=needs)["time"]["commands"] == []
     new = make_plan({**state, "time": time}, needs=needs)
-    assert (new.steps, list_node_tasks(new)[-1]) == ([], "check_node")
+    assert (new.rows, list_node_tasks(new)[-1]) == ([], "check_node")
     repair = make_plan({**state, "time": time, "daemons": ["corosync.service"]}, needs=needs)
     assert (list_node_tasks(repair), len(repair.warnings)) == ([], 1)
 
@@ -390,8 +389,8 @@ def test_time_servers_without_an_address_are_refused_before_any_change(state: di
     state["unknown_names"] = ["ntp.invalid", "a"]
     with pytest.raises(ValidationError, match=r"finds no address for ntp\.invalid"):
         make_plan(state, time_servers=["ntp.invalid"])
-    assert make_plan(state, time_servers=["ntp.invalid", "192.0.2.1"]).steps
-    assert make_plan(state, time_servers=["a"], manage_hosts=True).steps
+    assert make_plan(state, time_servers=["ntp.invalid", "192.0.2.1"]).rows
+    assert make_plan(state, time_servers=["a"], manage_hosts=True).rows
 
 
 def test_a_slow_answer_is_no_wrong_clock(state: dict[str, Any]) -> None:
@@ -430,17 +429,19 @@ def test_an_interrupted_change_is_repeated(
     assert list_node_tasks(make_plan({**state, "record": apply.read_record()}, stagger_updates=True)) == []
     with pytest.raises(HostError, match="failed: no"):
         apply.apply_change(lambda _command: (1, "", "no"), {**change, "files": {}})
-    assert make_plan({**state, "record": apply.read_record()}, stagger_updates=True).details["pending"] == ["updates"]
+    assert [
+        step.arguments for step in make_plan({**state, "record": apply.read_record()}, stagger_updates=True).steps
+    ] == [{"changes": ["updates"]}]
 
 
 def test_a_refusal_after_the_network_change_names_it_and_no_later_step(state: dict[str, Any]) -> None:
     state["files"][layout.HOST_KEY] = KEYS[layout.HOST_KEY]
-    plan, configs = run_steps(state, **CLUSTER_NETWORK, **HOSTS_AND_TRUST)
+    plan = make_plan(state, **CLUSTER_NETWORK, **HOSTS_AND_TRUST)
     assert list_node_tasks(plan)[:2] == ["lock_cluster", "network"]
     assert "plan_node" in list_node_tasks(plan)
-    first_steps = list_first_steps(Cluster(["a"], {}, {}, configs=configs))
-    assert first_steps[0] == plan.steps[0]
-    assert len(first_steps) < len(plan.steps)
+    first_steps = list_first_steps(plan)
+    assert first_steps[0].row == plan.rows[0]
+    assert len(first_steps) < len(plan.rows)
 
 
 @pytest.mark.parametrize(("is_up", "advice"), [(True, "Check its cable"), (False, "ip link set eth1 up")])

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from module_utils.host import machine as host_machine
 from module_utils.node import risks
-from module_utils.pipeline.types import Cluster
+from module_utils.pipeline.types import Cluster, build_nodes
 
 
 @pytest.mark.parametrize(
@@ -27,7 +27,7 @@ def test_a_rule_warns(machines: str, updating: str, is_staggered: bool, rule: st
         for host, machine in zip("ab", machines)
     }
     params: Any = {host: {"members": list(states), "clusters": {}, "stagger_updates": is_staggered} for host in states}
-    findings = risks.find_risks(Cluster(list(states), params, states))
+    findings = risks.find_risks(Cluster(list(states), build_nodes(params, states)))
     assert [finding.rule for finding in findings] == ([rule] if rule else [])
 
 

@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 from file_formats import RefusedError, read_file
 from first_examples import make_facts, make_run
-from pipeline_run import ROOT
+from pipeline_run import ROOT, collect_configs
 
 #: format -> the system whose first example renders it, and the end of its path
 RENDERED = {
@@ -80,7 +80,7 @@ def list_files(value: Any) -> Iterator[dict[str, str]]:
 
 @cache
 def render_example(system: str) -> list[dict[str, str]]:
-    return list(list_files(dict(make_run(system, make_facts("Debian 12")).render().configs)))
+    return list(list_files(dict(collect_configs(make_run(system, make_facts("Debian 12")).render()))))
 
 
 def read_sample(name: str) -> str:

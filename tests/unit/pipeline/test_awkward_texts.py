@@ -160,7 +160,7 @@ class Site:
 
         run = self.make_run(endings)
         run.system = dataclasses.replace(run.system, render_config=render_config)
-        config = run.render().configs[self.hosts[0]]
+        config = run.render().nodes[self.hosts[0]].config
         contents = [(file["template"], re.sub(r"(?m)^# .*", "", file["text"])) for file in files]
         if self.system == "pacemaker":
             cib = merge_cib(make_empty_cib(), compose(config["configuration"]), Scope.ADDITIVE).cib

@@ -46,7 +46,7 @@ def test_keepalived() -> None:
 
 def test_pacemaker() -> None:
     cluster = Simulator(2).check()
-    params = cluster.params["db1"]
+    params = cluster.nodes["db1"].params
     state = cluster.states["db1"]
     assert pacemaker.list_missing(params, state) == []
     params["addresses"].append("10.9.9.1")

@@ -13,7 +13,7 @@ from module_utils.catalogue.output import format_findings
 from module_utils.host.files import diff_texts
 from module_utils.node.layout import FIREWALL_TOOL, FIREWALL_UNIT_PATH
 from module_utils.pipeline.render.diffs import format_diffs
-from pipeline_run import ROOT
+from pipeline_run import ROOT, collect_configs
 
 MARK = "# Ansible managed: role steadfast.ha.x\n"
 SETTINGS = "".join(f"setting {number}\n" for number in range(9))
@@ -56,7 +56,7 @@ def test_each_new_unit_and_script_of_ours_is_only_named(system: str) -> None:
         sources = {FIREWALL_TOOL: "steadfast-firewall", FIREWALL_UNIT_PATH: "steadfast-firewall.service"}
         files = {path: (ROOT / "roles/node/files" / name).read_text() for path, name in sources.items()}
     else:
-        files = dict(list_files(make_run(system, make_facts("Debian 13")).render().configs))
+        files = dict(list_files(collect_configs(make_run(system, make_facts("Debian 13")).render())))
     signs = ("#!/", "[Service]", "[Unit]", "\nimport ", "<%@")
     programs = {path for path, text in files.items() if any(sign in text for sign in signs)}
     assert programs

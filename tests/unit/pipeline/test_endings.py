@@ -48,8 +48,8 @@ def shrink_pacemaker(*, is_online: bool = False) -> Any:
 def shrink_tomcat() -> Any:
     model = ClusterModel(make_inventory("123"))
     model.plan(make_inventory("12"))
-    return replace(
-        model.cluster, states={host: {**state, "running": True} for host, state in model.cluster.states.items()}
+    return model.cluster.add_results(
+        state={host: {**state, "running": True} for host, state in model.cluster.states.items()}
     )
 
 
@@ -134,7 +134,7 @@ def test_the_vip_of_a_former_master_ends_unless_it_is_down() -> None:
     group.members.remove("n1")
     group.set_variables(instances=[{**WEB, "addresses": [{"ip": "192.0.2.101"}]}])
     assert group.get_error().endswith(f"service-ends:{VIP}")
-    assert group.plan("service-ends").steps[0].clients == "web ends"
+    assert group.plan("service-ends").rows[0].clients == "web ends"
     for state in group.states.values():
         state["instances"]["web"]["state"] = "fault"
     assert group.plan().findings == []

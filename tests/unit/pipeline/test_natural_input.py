@@ -13,7 +13,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.variables.addresses import strip_prefixes
 from module_utils.pipeline.variables.other_roles import find_other_variables
 from module_utils.systems.keepalived.config.timing import compute_failover_bounds
-from pipeline_run import load_options
+from pipeline_run import collect_configs, load_options
 
 FACTS = make_facts("Debian 13")
 
@@ -24,7 +24,7 @@ def observe(system: str, variables: dict[str, Any]) -> tuple[object, object]:
     for host in run.hosts.values():
         host["ansible_facts"]["eth0"]["ipv6"] = [{"address": f"2001:db8::{end}", "scope": "global"} for end in (10, 11)]
     with mock.patch("secrets.token_bytes", lambda count: bytes(n % 256 for n in range(count))):
-        configs = run.render().configs
+        configs = collect_configs(run.render())
     return configs, run.resolve_role_variable(next(iter(run.hosts)), f"__{system}_needs")
 
 

@@ -6,12 +6,12 @@ from __future__ import annotations
 
 import random
 
-from module_utils.pipeline.plan import Step, merge_steps
+from module_utils.pipeline.plan import Step, merge_rows
 
 
 def test_the_same_step_of_several_nodes_is_one_row() -> None:
     steps = [Step(node, action, "new") for node in "ab" for action in ("write", "start")]
-    assert merge_steps(steps) == [Step("a, b", "write", "new"), Step("a, b", "start", "new")]
+    assert merge_rows(steps) == [Step("a, b", "write", "new"), Step("a, b", "start", "new")]
 
 
 def test_each_node_keeps_its_steps_and_their_order() -> None:
@@ -19,5 +19,5 @@ def test_each_node_keeps_its_steps_and_their_order() -> None:
     for _round in range(200):
         steps = [Step(draw.choice("abcde"), draw.choice("xyz"), "") for _step in range(15)]
         for node in "abcde":
-            shown = [row.action for row in merge_steps(steps) if node in row.node]
+            shown = [row.action for row in merge_rows(steps) if node in row.node]
             assert shown == [step.action for step in steps if step.node == node]

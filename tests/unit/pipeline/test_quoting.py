@@ -20,7 +20,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.render.templates import mask_diff
 from module_utils.systems.pacemaker.config.daemons import parse_environment
 from module_utils.systems.redis_cluster.config.parser import split_words
-from pipeline_run import ROOT
+from pipeline_run import ROOT, collect_configs
 from tomcat_cluster import get_instance, get_workers, render_cluster
 
 JDBC = "-Durl=jdbc:mysql://db/shop?ssl=true&user=a;b"
@@ -79,7 +79,7 @@ def test_systemd_and_a_shell_read_the_environment_as_typed(tmp_path: Path) -> No
     path = tmp_path / "environment"
     path.write_text(render_environment(environment=typed), encoding="utf-8")
     assert typed.items() <= read_with_systemd(path).items()
-    config = make_run("pacemaker", make_facts("Debian 12"), pacemaker_environment=typed).render().configs["web1"]
+    config = make_run("pacemaker", make_facts("Debian 12"), pacemaker_environment=typed).render().nodes["web1"].config
     path.write_text(config["environment"]["text"], encoding="utf-8")
     assert read_with_systemd(path) == parse_environment(config["environment"]["text"]) == typed
     assert subprocess.check_output(["sh", "-c", '. "$0"; echo "$PCMK_2"', path], text=True) == f"{VALUES[2]}\n"
@@ -87,7 +87,7 @@ def test_systemd_and_a_shell_read_the_environment_as_typed(tmp_path: Path) -> No
 
 def test_a_value_with_its_own_quotes_keeps_its_line() -> None:
     run = make_run("pacemaker", make_facts("Debian 12"), pacemaker_environment={"A": '"a b"', "B": "a,b c", "C": True})
-    assert run.render().configs["web1"]["environment"]["text"] == 'A="a b"\nB=a,b c\nC=True\n'
+    assert run.render().nodes["web1"].config["environment"]["text"] == 'A="a b"\nB=a,b c\nC=True\n'
 
 
 @pytest.mark.parametrize(
@@ -197,4 +197,4 @@ def test_elasticsearch_refuses_only_what_it_would_change(variables: dict[str, An
             run.render()
         assert refusal in str(caught.value)
     else:
-        assert run.render().configs
+        assert collect_configs(run.render())

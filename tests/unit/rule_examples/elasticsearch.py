@@ -39,7 +39,7 @@ def build_sound(directory: Path, text: str = TEXT, on: str = "", **changes: Any)
     world.update_states(transports=TRANSPORTS, slow=SLOW).update_states(*on.split(), **changes)
     cluster = world.build_cluster()
     for host, state in cluster.states.items():
-        config = cluster.configs[host]
+        config = cluster.nodes[host].config
         places = {"": "/es.yml", **{name: f"/es.yml:{line}" for name, line in config["lines"].items()}}
         files = describe_files(config["settings"], places, state["version"], state["cluster_settings"])
         state["files"] = {**files, "address": config["planned"]["address"]}
@@ -90,14 +90,14 @@ def build_old_version(directory: Path) -> Scene:
 def build_in_memory(directory: Path) -> Scene:
     scene = build_sound(directory)
     scene.cluster.states["es2"]["files"]["in_memory"] = ["/srv/data"]
-    scene.cluster.validations["es2"]["in_memory"] = ["/srv/data"]
+    scene.cluster.nodes["es2"].validation["in_memory"] = ["/srv/data"]
     return scene
 
 
 def build_expired(directory: Path) -> Scene:
     scene = build_sound(directory)
     scene.cluster.states["es2"]["files"]["certificates"] = ["/es.crt"]
-    scene.cluster.configs["es2"]["planned"]["certificates"] = ["/es.crt"]
+    scene.cluster.nodes["es2"].config["planned"]["certificates"] = ["/es.crt"]
     scene.cluster.machines["es2"]["certificates"] = {"/es.crt": "expired"}
     return scene
 

@@ -40,11 +40,11 @@ def build_sound(directory: Path, text: str = HA_CF, **variables: Any) -> Scene:
     pair.states["n1"]["offers"] = [OFFER]
     cluster = pair.build_cluster()
     for host, state in cluster.states.items():
-        state["files"] = read_files(cluster.configs[host], is_planned=False)
+        state["files"] = read_files(cluster.nodes[host].config, is_planned=False)
         state["machine"] = cluster.machines[host]
         state["status"]["groups"][0]["services"] = [
             {"name": name, "state": "running" if host == "n1" else "stopped"}
-            for name in cluster.params[host]["services"]
+            for name in cluster.nodes[host].params["services"]
         ]
     return Scene(cluster)
 

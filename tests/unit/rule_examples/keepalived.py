@@ -163,7 +163,7 @@ def build_silent_service(directory: Path) -> Scene:
 
 def build_lacking_vip(directory: Path) -> Scene:
     scene = build_sound(directory)
-    scene.cluster.params["n1"]["vips"] = ["192.0.2.99"]
+    scene.cluster.nodes["n1"].params["vips"] = ["192.0.2.99"]
     return scene
 
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 import copy
 import hashlib
 from collections.abc import Callable
-from dataclasses import replace
 from pathlib import Path
 from typing import Any, Optional
 from xml.etree.ElementTree import Element, SubElement, fromstring
@@ -28,6 +27,7 @@ from module_utils.systems.pacemaker.read.status import make_stopped_status, pars
 from module_utils.systems.pacemaker.read.summary import summarize_cib
 from module_utils.systems.pacemaker.rules.gate import check_node
 from pacemaker_variables import NOTHING_PENDING, compose_variables, make_bare_state, make_run
+from pipeline_run import collect_configs
 
 from rule_examples import Example, Scene
 
@@ -139,16 +139,16 @@ def build_cluster(
     variables = {**VARIABLES, **variables}
     cluster = make_run(**variables).render()
     if conf[0]:
-        text = cluster.configs["node1"]["corosync_conf"]["text"]
+        text = cluster.nodes["node1"].config["corosync_conf"]["text"]
         assert conf[0] in text
         (directory / "user.j2").write_text(text.replace(*conf))
         cluster = make_run(playbook_dir=directory, config_template="user.j2", **variables).render()
-    config = cluster.configs["node1"]
+    config = cluster.nodes["node1"].config
     cib_text = to_text(build_cib(config))
     assert cib[0] in cib_text
     live = fromstring(cib_text.replace(*cib))
     states = {}
-    for number, host in enumerate(cluster.configs, 1):
+    for number, host in enumerate(collect_configs(cluster), 1):
         state = build_state(number, config["corosync_conf"]["content"], live)
         if on_all:
             on_all(state)
@@ -157,7 +157,7 @@ def build_cluster(
         states[host] = check_node(state)
     validations = dict.fromkeys(states, NOTHING_PENDING)
     validations["node1"] = {**NOTHING_PENDING, "cib": copy.deepcopy(states["node1"]["files"]["cib"])}
-    return replace(cluster, states=states, validations=validations)
+    return cluster.add_results(state=states, validation=validations)
 
 
 def build_sound(directory: Path) -> Scene:

@@ -86,7 +86,7 @@ def read_needs(run: PipelineRun, host: str) -> Any:
 def test_redis(variables: dict[str, Any], more: dict[str, Any]) -> None:
     run = redis_world.make_run(**variables, **more)
     run.states = {host: redis_world.make_state(**EL) for host in run.states}
-    instances = run.render().configs["n1"]["instances"]
+    instances = run.render().nodes["n1"].config["instances"]
     needs = read_needs(run, "n1")
     assert find_unlabelled(list_texts(instances), [*list_labelled_paths("Redis"), *needs["selinux_contexts"]]) == set()
     ports = re.findall(r"(?m)^(?:\w+-)?port ([1-9]\d*)", "\n".join(list_texts(instances)))
@@ -103,7 +103,7 @@ def test_keepalived(variables: dict[str, Any]) -> None:
     run.hosts = {
         host: {**host_variables, "ansible_facts": make_facts("Rocky 9")} for host, host_variables in run.hosts.items()
     }
-    config = run.render().configs["n1"]
+    config = run.render().nodes["n1"].config
     labelled = [*list_labelled_paths("keepalived"), *read_needs(run, "n1")["selinux_contexts"]]
     # systemd runs that shell, and not the confined daemon.
     texts = [re.sub(r"(?m)^ExecStartPre=.*", "", text) for text in list_texts([config["conf"], config["drop_in"]])]
@@ -124,7 +124,7 @@ def test_apache(variables: dict[str, Any]) -> None:
     variables = {**variables, "source": {"url": "https://192.0.2.9/jk.tar.gz", "checksum": "sha256:" + "0" * 64}}
     run = tomcat_cluster.make_run(states={"lb": EL}, **{f"mod_jk_{name}": value for name, value in variables.items()})
     run.hosts = {**run.hosts, "lb": {**run.hosts["lb"], "ansible_facts": make_facts("Rocky 9")}}
-    texts = list(list_texts(run.render().configs["lb"]["balancer"]["steps"]))
+    texts = list(list_texts(run.render().nodes["lb"].config["balancer"]["steps"]))
     assert find_unlabelled(texts, list_labelled_paths("Apache with mod_jk")) == set()
     assert "\nJkShmFile /var/cache/httpd/" in "".join(texts)
     ports = set(map(int, re.findall(r"<VirtualHost \S+:(\d+)>", "\n".join(texts))))
@@ -133,7 +133,7 @@ def test_apache(variables: dict[str, Any]) -> None:
 
 def test_systemd_may_read_the_environment_files_of_tomcat() -> None:
     run = tomcat_cluster.make_run()
-    paths = re.findall(r"(?m)^EnvironmentFile=-?(.*)", run.render().configs["app1"]["tomcat"]["unit"]["content"])
+    paths = re.findall(r"(?m)^EnvironmentFile=-?(.*)", run.render().nodes["app1"].config["tomcat"]["unit"]["content"])
     assert find_unlabelled(paths, read_needs(run, "app1")["selinux_contexts"]) == set()
 
 

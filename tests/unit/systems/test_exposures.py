@@ -68,12 +68,12 @@ ENCRYPTION = {"class": "EncryptInterceptor", "options": {"encryptionKey": "ab" *
 def test_the_ports_without_a_login(system: str, variables: dict[str, Any], expected: set[str]) -> None:
     cluster = make_run(system, make_facts("Debian 13"), **variables).render()
     exposures = []
-    for host, config in cluster.configs.items():
+    for node in cluster.nodes.values():
         # What the systems need of the step validate. Only heartbeat parses its files there.
         validation = {"instances": {}, "in_memory": [], "cib": None, "not_replicated": [], "needs": {}}
         if system == "heartbeat":
-            validation["files"] = read_files(config, is_planned=True)
-        for member in SYSTEMS[system].list_planned_members(cluster.params[host], config, validation):
+            validation["files"] = read_files(node.config, is_planned=True)
+        for member in SYSTEMS[system].list_planned_members(node.params, node.config, validation):
             exposures += member.exposures
     assert {f"{entry['rule']} {entry['port']}" for entry in exposures} == expected
 

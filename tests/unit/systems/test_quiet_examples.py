@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import dataclasses
 import importlib
 import itertools
 from pathlib import Path
@@ -13,7 +12,7 @@ import pytest
 from first_examples import SYSTEMS, make_facts, make_run
 from heartbeat_pair import read_files
 from keepalived_group import Group
-from pipeline_run import decide, list_messages
+from pipeline_run import collect_configs, decide, list_messages
 
 #: The page says that its example has this risk, and how to remove it.
 RISKS = {"pacemaker": ["[medium: single-link]"]}
@@ -28,14 +27,14 @@ def test_the_plan_of_the_first_example_has_no_warning(name: str, tmp_path: Path)
             state.update(host_name=host, interfaces={"eth0": [address]})
     cluster = run.render()
     sound = importlib.import_module(f"rule_examples.{name}").build_sound(tmp_path).cluster
-    like_sound = itertools.cycle(sound.validations.values())
-    validations = {host: dict(next(like_sound)) for host in cluster.configs}
+    like_sound = itertools.cycle(node.validation for node in sound.nodes.values())
+    validations = {host: dict(next(like_sound)) for host in cluster.nodes}
     # These two parse their files on the node.
-    for number, (host, config) in enumerate(cluster.configs.items(), start=1):
+    for number, (host, config) in enumerate(collect_configs(cluster).items(), start=1):
         if name == "heartbeat":
             validations[host]["files"] = read_files(config, is_planned=True)
         if name == "keepalived":
             validations[host] = Group(2)._validate(f"n{number}", config)
-    decision = decide(SYSTEMS[name], dataclasses.replace(cluster, validations=validations))
+    decision = decide(SYSTEMS[name], cluster.add_results(validation=validations))
     warnings = [*run.warnings, *list_messages(decision)]
     assert [warning[warning.rfind("[") :] for warning in warnings] == RISKS.get(name, []), warnings

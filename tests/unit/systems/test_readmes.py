@@ -39,9 +39,9 @@ def test_the_footprint_of_a_system_is_listed(name: str) -> None:
     system = SYSTEMS[name]
     run = make_run(name, make_facts("Debian 13"))
     cluster = run.render()
-    for host, config in cluster.configs.items():
+    for host, node in cluster.nodes.items():
         variables = {key.removeprefix(f"{name}_"): value for key, value in run._variables[host].items()}
-        footprint = system.describe_footprint(variables, cluster.params[host], config)
+        footprint = system.describe_footprint(variables, node.params, node.config)
         names = [entry for part in PARTS for entry in getattr(footprint, part)]
         for path in footprint.kernel_settings:
             names.append(path.removeprefix("/proc/sys/").replace("/", ".") if path.startswith("/proc") else path)

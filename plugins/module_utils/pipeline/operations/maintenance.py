@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from typing import Literal, TypedDict
 
 from ..errors import ValidationError, raise_errors, suggest
-from ..plan import Step
+from ..plan import Row
 
 #: The order in which a node is drained: first the addresses, so that no new client arrives.
 DRAIN_ORDER = ("keepalived", "heartbeat", "pacemaker", "tomcat", "redis_cluster", "elasticsearch")
@@ -119,7 +119,7 @@ def plan_maintenance(
     statuses: Mapping[str, Mapping[str, Status]],
     marks: Mapping[str, Sequence[str]],
     work: str,
-) -> tuple[list[Step], list[Stage]]:
+) -> tuple[list[Row], list[Stage]]:
     """Return the printed plan and its stages, for the hosts in ``statuses`` (host -> system -> status).
 
     ``marks``: host -> the systems that an unfinished run has drained there. Any other drain is the operator's own,
@@ -127,7 +127,7 @@ def plan_maintenance(
     """
     served = {host: sum(status["served"] for status in by_system.values()) for host, by_system in statuses.items()}
     order = sorted(statuses, key=lambda host: (not marks[host], served[host]))
-    steps: list[Step] = []
+    steps: list[Row] = []
     stages: list[Stage] = []
     for number, node in enumerate(order):
         node_clusters = [cluster for cluster in clusters if node in cluster["hosts"]]
@@ -155,5 +155,5 @@ def plan_maintenance(
         reason = "an earlier run has stopped here" if marks[node] else "it serves" if served[node] else "it is idle"
         reason += f"; you have drained {', '.join(kept)}, which stays so" if kept else ""
         action = f"drain {' and '.join(drained)}, {work}, verify, undrain" if drained else f"{work}, verify"
-        steps.append(Step(node, action, reason, "at most a move" if served[node] else "nothing"))
+        steps.append(Row(node, action, reason, "at most a move" if served[node] else "nothing"))
     return steps, stages

@@ -5,20 +5,28 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, TypedDict
 
 from ...uninstall.types import UninstallState
 from ..errors import group_by_message, raise_errors
+from ..phases import SharedPhase
 from ..plan import Plan, Step
-from ..types import Cluster
+from ..types import Cluster, Request
+
+
+class Removal(TypedDict):
+    """The arguments of each step. One task stops all that the rows name, and another removes it."""
+
+    footprint: object
+    delete_data: bool
 
 
 def plan_uninstall(system: str, cluster: Cluster[Any, Any, Any, Any, Any]) -> Plan:
     """Return the plan. It does not ask for a healthy cluster. Raises ValidationError."""
     states: Mapping[str, UninstallState] = cluster.states
     raise_errors(group_by_message({host: state["problems"] for host, state in states.items()}))
-    steps = [step for host, state in states.items() for step in _list_steps(host, state)]
-    hosts = ", ".join(dict.fromkeys(step.node for step in steps))
+    steps = [step for host, node in cluster.nodes.items() for step in _list_steps(host, node.state, cluster.request)]
+    hosts = ", ".join(dict.fromkeys(step.host for step in steps))
     warnings = group_by_message({host: state["removal"]["notes"] for host, state in states.items()})
     if absent := [host for host in cluster.members if host not in states]:
         warnings.append(
@@ -39,7 +47,6 @@ def plan_uninstall(system: str, cluster: Cluster[Any, Any, Any, Any, Any]) -> Pl
     return Plan(
         steps=steps,
         report="\n".join(group_by_message({host: _list_names(state) for host, state in states.items()})),
-        details={"delete_data": cluster.request.delete_data},
         warnings=warnings,
         consent=consent if steps else "",
         outcome="\n".join(outcome),
@@ -53,7 +60,7 @@ def _list_names(state: UninstallState) -> list[str]:
     return [f"{kind} to remove: {' '.join(names)}" for kind, names in lists.items() if names]
 
 
-def _list_steps(host: str, state: UninstallState) -> list[Step]:
+def _list_steps(host: str, state: Any, request: Request) -> list[Step]:
     removal = state["removal"]
     accounts = [*(f"user {name}" for name in removal["users"]), *(f"group {name}" for name in removal["groups"])]
     rows = [
@@ -67,5 +74,8 @@ def _list_steps(host: str, state: UninstallState) -> list[Step]:
         ("undo its ports and settings", state["node_steps"], "nothing"),
         ("run with the former files", removal["resumed"], "the former service"),
     ]
-    steps = [Step(host, action, ", ".join(names), clients) for action, names, clients in rows if names]
-    return steps or ([Step(host, "finish", "an earlier run has not finished")] if state["is_set_up"] else [])
+    words = [(action, ", ".join(names), clients) for action, names, clients in rows if names]
+    if not words and state["is_set_up"]:
+        words = [("finish", "an earlier run has not finished", "nothing")]
+    arguments = Removal(footprint=state["footprint"], delete_data=request.delete_data)
+    return [Step(SharedPhase.UNINSTALL, host, *row, arguments=arguments) for row in words]

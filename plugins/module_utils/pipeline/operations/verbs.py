@@ -54,7 +54,7 @@ class VerbResult(TypedDict, total=False):
     outcome: str
 
 
-def parse_request(system: str, verb: str, phase: str, variables: Variables) -> Request:
+def parse_request(system: str, verb: str, next_round: str, variables: Variables) -> Request:
     """Return the request that the ``ha_`` variables describe. They have their types. Raises ValidationError."""
     given = {name: variables[name] for name in (*VARIABLES[verb], "ha_confirm") if variables.get(name)}
     errors = []
@@ -72,7 +72,7 @@ def parse_request(system: str, verb: str, phase: str, variables: Variables) -> R
         errors.append(f"ha_delete_data: to delete the data, give the name of the system: -e ha_delete_data={system}")
     raise_errors(errors)
     fields = {name.removeprefix("ha_"): value for name, value in given.items()}
-    return Request(**{**fields, "verb": verb, "phase": phase, "delete_data": "ha_delete_data" in given})
+    return Request(**{**fields, "verb": verb, "round": next_round, "delete_data": "ha_delete_data" in given})
 
 
 def check_node(system: str, node: str, members: Sequence[str], present: Collection[str]) -> None:

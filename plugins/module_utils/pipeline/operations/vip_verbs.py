@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from ..errors import ValidationError, group_by_message, raise_errors, shorten_reasons
-from ..plan import Step
+from ..plan import Row
 from ..planning.vips import Held, order_nodes
 from ..types import DaemonState, Request
 from .verbs import select_secrets
@@ -59,9 +59,9 @@ class Nodes:
                 self.require_successor(host)
         return order_nodes(hosts, dict.fromkeys(hosts, "restart"), self.held)
 
-    def describe_restarts(self, returning: Mapping[str, Sequence[str]]) -> list[Step]:
-        """Return the steps. ``returning``: each host in its order -> what goes to it afterwards, unless drained."""
-        steps = []
+    def describe_restarts(self, returning: Mapping[str, Sequence[str]]) -> list[Row]:
+        """Return the rows. ``returning``: each host in its order -> what goes to it afterwards, unless drained."""
+        rows = []
         returned = list[str]()
         for host, names in returning.items():
             held = [name for name in self.held[host] if name not in returned]
@@ -69,8 +69,8 @@ class Nodes:
             if names and host not in self.drained:
                 moves.append(describe_move(names, host))
                 returned += names
-            steps.append(Step(host, "restart", REQUESTED, ", then ".join(moves) or "nothing"))
-        return steps
+            rows.append(Row(host, "restart", REQUESTED, ", then ".join(moves) or "nothing"))
+        return rows
 
     def _explain_not_ready(self, host: str) -> str:
         if host in self.drained:

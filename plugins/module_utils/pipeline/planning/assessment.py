@@ -44,7 +44,7 @@ class Decision:
 
     def list_warnings(self) -> list[str]:
         """Return the warnings of the rules."""
-        gaps = self.verdict.not_checked_in_change if self.plan.steps else []
+        gaps = self.verdict.not_checked_in_change if self.plan.changes else []
         return list_warnings(replace(self.verdict, warnings=self.list_risks(), not_checked_in_change=gaps))
 
 
@@ -73,8 +73,8 @@ def collect_facts(
 def collect_planned_facts(system: AnySystem, cluster: AnyCluster) -> AnyFacts:
     """Return the facts of a cluster with its rendered files."""
     members = {
-        host: system.list_planned_members(cluster.params[host], cluster.configs[host], validation)
-        for host, validation in cluster.validations.items()
+        host: system.list_planned_members(node.params, node.config, node.validation)
+        for host, node in cluster.validated.items()
     }
     parts: list[Part] = ["files"]
     if set(members) <= set(cluster.machines):
@@ -85,7 +85,7 @@ def collect_planned_facts(system: AnySystem, cluster: AnyCluster) -> AnyFacts:
 
 def list_absent(cluster: AnyCluster) -> list[str]:
     """Return the members that were not read."""
-    return [host for host in cluster.members if host not in cluster.states]
+    return [host for host in cluster.members if host not in cluster.nodes]
 
 
 def verify_cluster(
@@ -104,7 +104,7 @@ def verify_cluster(
     missing = None
     if is_strict and system.list_missing:
         running = {host: state for host, state in cluster.states.items() if state["running"]}
-        missing = {host: system.list_missing(cluster.params[host], state) for host, state in running.items()}
+        missing = {host: system.list_missing(cluster.nodes[host].params, state) for host, state in running.items()}
     facts = collect_facts(system, cluster.states, absent=list_absent(cluster), clients=clients, missing=missing)
     facts = replace(facts, is_end_of_run=not is_strict)
     results = apply_rules(system.rules, facts)
@@ -124,20 +124,20 @@ def decide_plan(
     """Plan the change or the verb. Raises ValidationError with every reason against it.
 
     ``errors`` are those that the nodes have found in their validation. A verb that needs no validation has no
-    ``cluster.validations``; then no rule judges the rendered files. ``findings`` are those about ports and settings,
+    ``cluster.validated``; then no rule judges the rendered files. ``findings`` are those about ports and settings,
     and ``consents`` the gates among them that ask for one.
     """
     acceptance = cluster.request.acceptance
     planned_facts = collect_planned_facts(system, cluster)
     planned = apply_rules(system.rules, planned_facts)
-    gates = [Finding(**data) for entry in cluster.validations.values() for data in entry["findings"]]
+    gates = [Finding(**data) for node in cluster.validated.values() for data in node.validation["findings"]]
     gates += findings
     if errors:
         # Such an error may be why a service would end, as a misspelt unit is. A consent would be the wrong answer.
         gates = [finding for finding in gates if finding.rule != SERVICE_ENDS.name]
     messages: list[str] = list(errors)
     warnings: list[str] = []
-    if cluster.validations:
+    if cluster.validated:
         warnings += _collect_errors(lambda: system.check_configs(cluster), messages, gates) or ()
     plan = None
     if not messages and all(finding.refusal != "always" for finding in (*planned.findings, *gates)):
@@ -147,7 +147,7 @@ def decide_plan(
         planned.findings = [replace(entry, refusal="never") if entry.may_come else entry for entry in planned.findings]
     new_hosts = _list_new_hosts(cluster, plan)
     running = _apply_before(system, cluster, new_hosts, clients)
-    if cluster.validations and (plan is None or plan.steps):
+    if cluster.validated and (plan is None or plan.changes):
         running.findings = _drop_leaving(running.findings, planned_facts)
     verdict = judge_plan(planned, running, [*gates, *(plan.findings if plan else ())], acceptance)
     verdict = fit_remedies(system, verdict, cluster.variables)
@@ -178,7 +178,7 @@ def _collect_errors(step: Callable[[], Any], messages: list[str], gates: list[Fi
 
 def _list_new_hosts(cluster: AnyCluster, plan: Optional[Plan]) -> list[str]:
     """That a new host does not run is no problem, and the default files of its packages say nothing."""
-    bare = {*plan.new_hosts, *(step.node for step in plan.package_steps)} if plan else set(cluster.states)
+    bare = {*plan.new_hosts, *(step.host for step in plan.package_steps)} if plan else set(cluster.states)
     return [host for host, state in cluster.states.items() if host in bare and not state["running"]]
 
 
@@ -187,7 +187,7 @@ def _apply_before(
 ) -> Results:
     states = {host: state for host, state in cluster.states.items() if host not in new_hosts}
     # A verb such as uninstall has read something else than the cluster.
-    if not states or (cluster.request.verb and not cluster.validations):
+    if not states or (cluster.request.verb and not cluster.validated):
         return Results()
     absent = [*list_absent(cluster), *new_hosts]
     return apply_rules(system.rules, collect_facts(system, states, absent=absent, clients=clients))

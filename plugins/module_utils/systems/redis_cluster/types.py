@@ -12,7 +12,7 @@ from ...host.packages import OsFamily
 from ...host.process_unit import ProcessUnit
 from ...host.start_programs import StartPrograms
 from ...pipeline.rendered_files import RenderedFile
-from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation
+from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Node
 from .config.facts import ClusterReport, Files, Gossip, KnownMember, Place
 from .config.memory import FreeSpace, MemoryState
 from .config.module_options import Connection, Goal
@@ -88,6 +88,9 @@ class Params(CommonParams):
     #: ``ha_backup`` as an absolute path; for restore, also the backups in it, the oldest first
     backup_dir: str
     backups: list[StoredBackup]
+    source_prefix: str
+    move_batch: int
+    move_pause: int
     restore_replaces: bool
     mode: str
     #: the instances that stay
@@ -302,6 +305,8 @@ class NodeConfig(TypedDict):
     manages_instances: bool
     foreign_ports: list[int]
     is_coordinator: bool
+    #: the host whose ``connection`` lists all instances
+    coordinator: str
     connection: Connection
     goal: Goal
     stopped: list[str]
@@ -432,3 +437,4 @@ class Validation(CommonValidation):
 
 
 RedisCluster = Cluster[Params, State, Values, NodeConfig, Validation]
+RedisNode = Node[Params, State, Values, NodeConfig, Validation]

@@ -16,6 +16,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.elasticsearch.config import certificate
 from module_utils.systems.elasticsearch.config.settings import FOR_CLIENTS, SHARED
 from module_utils.systems.elasticsearch.types import Config
+from pipeline_run import collect_configs
 
 #: variables without ``elasticsearch_``
 Values = Mapping[str, object]
@@ -126,12 +127,10 @@ TESTED_ELSEWHERE = {
 
 @functools.cache
 def render_before() -> Mapping[str, Config]:
-    return (
+    return collect_configs(
         FakeCluster(
             **BEFORE,
-        )
-        .build_cluster()
-        .configs
+        ).build_cluster()
     )
 
 
@@ -156,7 +155,7 @@ def describe_change(changes: Values) -> str:
         settings = {name: value for name, value in old["settings"].items() if name in (*SHARED, *FOR_CLIENTS)}
         cluster.update_states(host, settings=settings)
     try:
-        for host, new in cluster.check().configs.items():
+        for host, new in collect_configs(cluster.check()).items():
             old = render_before()[host]
             names = sorted({*old["settings"], *new["settings"]})
             cluster.update_validations(
@@ -169,7 +168,7 @@ def describe_change(changes: Values) -> str:
         plan = cluster.plan()
     except ValidationError as error:
         return f"refused: {' '.join(error.messages)}"
-    effects = {effect for step in (*plan.install_steps, *plan.steps) for effect in step.clients.split("; ")}
+    effects = {effect for step in (*plan.install_rows, *plan.rows) for effect in step.clients.split("; ")}
     return "; ".join(sorted(effects - {"nothing", "writes wait for an election"})) or "nothing"
 
 

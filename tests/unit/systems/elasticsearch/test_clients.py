@@ -18,16 +18,16 @@ from module_utils.systems.elasticsearch.rules.shards import select_placements
 def describe_effect(before: dict[str, Any], after: dict[str, Any]) -> str:
     """Return what clients notice at es2, which is not the master."""
     cluster = FakeCluster(**{**before, **after})
-    for host, config in (
+    for host, node in (
         FakeCluster(
             **before,
         )
         .build_cluster()
-        .configs.items()
+        .nodes.items()
     ):
-        settings = {name: value for name, value in config["settings"].items() if name in (*SHARED, *FOR_CLIENTS)}
+        settings = {name: value for name, value in node.config["settings"].items() if name in (*SHARED, *FOR_CLIENTS)}
         cluster.update_states(host, settings=settings)
-    return next(step.clients for step in cluster.plan().steps if step.node == "es2")
+    return next(step.clients for step in cluster.plan().rows if step.node == "es2")
 
 
 @pytest.mark.parametrize(
@@ -113,7 +113,7 @@ def test_a_cluster_on_a_single_machine_keeps_its_replicas() -> None:
 @pytest.mark.parametrize("name", ["indices.breaker.request.limit", "thread_pool.write.queue_size", "some.plugin.limit"])
 def test_the_effect_of_a_setting_without_a_rule_is_not_known(name: str) -> None:
     cluster = FakeCluster().check()
-    cluster.validations["es2"]["changed_settings"] = [name, "discovery.seed_hosts"]
+    cluster.nodes["es2"].validation["changed_settings"] = [name, "discovery.seed_hosts"]
     assert list_node_effects(cluster, "es2") == [f"not known: requests may fail or get slower ({name})"]
 
 

@@ -26,7 +26,9 @@ from module_utils.systems.elasticsearch.verbs.drill import compute_silence_bound
     ],
 )
 def test_the_default_gives_way_to_the_user_and_to_old_versions(variables: Any, seconds: int) -> None:
-    assert compute_keepalive_ms(FakeCluster(**variables).build_cluster().configs["es1"]["settings"]) == 1000 * seconds
+    assert (
+        compute_keepalive_ms(FakeCluster(**variables).build_cluster().nodes["es1"].config["settings"]) == 1000 * seconds
+    )
 
 
 @pytest.mark.parametrize(

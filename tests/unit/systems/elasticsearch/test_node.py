@@ -59,7 +59,7 @@ class FakeMachine:
 
     def make_config(self, **variables: Any) -> dict[str, Any]:
         """Return the config of es1, with all paths below the test's directory, and an archive of its version."""
-        config = dict(FakeCluster(**variables).start_run().render().configs["es1"])
+        config = dict(FakeCluster(**variables).start_run().render().nodes["es1"].config)
         version = config["version"]
         root = self.root
         config.update(home=f"{root}/opt/{version}", config_dir=f"{root}{config['config_dir']}", ports=[])

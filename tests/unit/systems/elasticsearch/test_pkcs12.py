@@ -20,7 +20,7 @@ HTTP = "xpack.security.http.ssl."
 
 
 def render_config(**variables: Any) -> Any:
-    return FakeCluster(**{**SECURED, **variables}).update_states(master="", members=[]).check().configs["es1"]
+    return FakeCluster(**{**SECURED, **variables}).update_states(master="", members=[]).check().nodes["es1"].config
 
 
 def select_layer(values: dict[str, Any], layer: str) -> dict[str, Any]:

@@ -78,7 +78,7 @@ def test_a_cluster_with_more_replicas_than_nodes_is_healthy_and_can_be_changed(s
     shard = {"shard": "a[0]", "holders": HOSTS[:size], "kind": NO_PLACE, "why": ""}
     cluster = FakeCluster(HOSTS[:size]).update_states(unassigned=[shard], copies={"a": size})
     assert len(list_turns(cluster.plan())) == size
-    assert (cluster.plan().steps[0].clients == "no service until it is back") == (size < 3)
+    assert (cluster.plan().rows[0].clients == "no service until it is back") == (size < 3)
     assert list_tasks("elasticsearch", cluster.update_validations(action="none").plan()) == []
 
 
@@ -122,7 +122,7 @@ def test_a_new_cluster_needs_all_its_voters_and_its_first_password() -> None:
 def test_data_is_removed_only_from_the_named_copy() -> None:
     def make_clone(consent: str) -> FakeCluster:
         cluster = FakeCluster(wipe_data=consent).update_states(members=HOSTS[:2]).update_states("es3", **NO_VIEW)
-        return cluster.update_validations("es3", identity=cluster.validations["es1"]["identity"])
+        return cluster.update_validations("es3", identity=cluster.nodes["es1"].validation["identity"])
 
     for consent in ("", "lose the data of es1, id-es1", "lose the data of es3, other"):
         assert "es1 and es3 have the same node id" in read_refusal(make_clone(consent))
@@ -215,7 +215,7 @@ def test_a_node_that_was_stopped_by_hand_gets_its_files_and_stays_stopped() -> N
     assert "Start the others first" in read_refusal(cluster)
     assert "es3: by hand" in read_refusal(cluster)
     plan = cluster.update_validations("es1", "es2", action="none").plan()
-    assert [(step.node, step.action) for step in plan.steps] == [("es3", "write files, leave stopped")]
+    assert [(step.node, step.action) for step in plan.rows] == [("es3", "write files, leave stopped")]
     assert (plan.details["stopped"], plan.details["tested"]) == (["es3"], ["es3"])
     assert plan.details["tested_first"] == []
     cluster.states["es3"]["problems"] = []

@@ -23,6 +23,7 @@ from module_utils.systems.elasticsearch.config.service import Service
 from module_utils.systems.elasticsearch.config.settings import HTTP_TLS, SECURITY, TLS
 from module_utils.systems.elasticsearch.read.local import LocalNode
 from module_utils.systems.elasticsearch.read.secrets import read_secrets
+from pipeline_run import collect_configs
 
 NEW: dict[str, Any] = {**STOPPED, "settings": {}, "joined": "", "version": "", "secrets": NO_SECRETS}
 SECRETS = {**NO_SECRETS, "serial": 1, "revision": "r1", "has_password": True, "ca_count": 1, "is_ca_used": True}
@@ -34,12 +35,12 @@ def build_new(**variables: Any) -> FakeCluster:
 
 
 def list_switches(cluster: FakeCluster) -> set[object]:
-    configs = cluster.check().configs.values()
+    configs = collect_configs(cluster.check()).values()
     return {config["settings"].get(name, "false") for config in configs for name in (SECURITY, TLS, HTTP_TLS)}
 
 
 def get_generation(cluster: FakeCluster) -> Any:
-    return cluster.build_cluster().configs["es3"]["generation"]
+    return cluster.build_cluster().nodes["es3"].config["generation"]
 
 
 @pytest.mark.parametrize("version", ["7.17.28", "8.19.3", "9.5.3"])
@@ -108,7 +109,7 @@ def test_awx_gets_no_new_ca_in_its_job_and_uses_one_of_the_project(tmp_path: Pat
         with pytest.raises(ValidationError, match="AWX deletes"):
             build_new(ca_dir=str(tmp_path)).start_run().compute_values()
         issue_certificate(str(tmp_path), "logs", "es1", ["es1"], 100)
-        assert build_new(ca_dir=str(tmp_path)).start_run().compute_values().values["es2"]["renewal"]
+        assert build_new(ca_dir=str(tmp_path)).start_run().compute_values().nodes["es2"].values["renewal"]
 
 
 @pytest.mark.parametrize(
@@ -126,7 +127,7 @@ def node(tmp_path: Path) -> Any:
 
 
 def test_the_secrets_are_made_once_and_only_their_owner_can_read_them(node: LocalNode) -> None:
-    config = build_new().build_cluster().configs["es1"]
+    config = build_new().build_cluster().nodes["es1"].config
     assert secrets.generate_secrets(node, config, "")
     assert not secrets.generate_secrets(node, config, "")
     secrets.issue_certificate(node.service, config, has_new_key=False)
@@ -141,7 +142,7 @@ def test_the_secrets_are_made_once_and_only_their_owner_can_read_them(node: Loca
 
 
 def test_an_interrupted_rotation_keeps_the_password_that_works(node: LocalNode) -> None:
-    config = build_new().build_cluster().configs["es1"]
+    config = build_new().build_cluster().nodes["es1"].config
     secrets.generate_secrets(node, config, "")
     first = read_secrets(node.service)["password"]
     for _try in range(2):
@@ -155,7 +156,7 @@ def test_nodes_of_two_neighbouring_stages_trust_each_other(node: LocalNode, tmp_
         command = ["openssl", "verify", "-x509_strict", "-CAfile", str(tmp_path / "trusted")]
         return not subprocess.run(command, input=texts[2], text=True, capture_output=True, check=False).returncode
 
-    config = build_new().build_cluster().configs["es1"]
+    config = build_new().build_cluster().nodes["es1"].config
     stages = []
     for stage in ("", "add_ca", "add_ca", "switch_ca", "drop_ca"):
         secrets.generate_secrets(node, config, stage)

@@ -80,4 +80,4 @@ def test_a_run_assigns_a_shard_again_if_only_the_used_up_tries_keep_it_away(deci
     cluster = FakeCluster().update_states(unassigned=[{**ONE_COPY, "kind": kind}])
     cluster.update_validations(action="none", reasons=[])
     assert [finding.rule for finding in cluster.verify().errors] == ["shards-unassigned"]
-    assert cluster.plan().details["allows_allocation"] == bool(cluster.plan().steps) == (kind == GIVEN_UP)
+    assert cluster.plan().details["allows_allocation"] == bool(cluster.plan().rows) == (kind == GIVEN_UP)

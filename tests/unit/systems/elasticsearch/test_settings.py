@@ -54,7 +54,7 @@ def test_each_version_gets_its_own_setting_names(version: str) -> None:
 
 @pytest.mark.parametrize("version", VERSIONS)
 def test_a_test_node_shares_no_port_peer_or_data_with_the_real_one(version: str) -> None:
-    text = json.dumps(isolate_settings(make_new_cluster(version=version).check().configs["es1"]["settings"]))
+    text = json.dumps(isolate_settings(make_new_cluster(version=version).check().nodes["es1"].config["settings"]))
     assert [word for word in ("9200", "9300", "/var/lib", '"steadfast"') if word in text] == []
 
 
@@ -199,7 +199,7 @@ def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
 
     def render(cluster: FakeCluster) -> object:
         plan_input = cluster.start_run().render()
-        return plan_input.configs["es1"], plan_input.values["es1"]["names"]
+        return plan_input.nodes["es1"].config, plan_input.values["es1"]["names"]
 
     before = render(make_new_cluster(**variables))
     for key in set(DEFAULTS) - {*run_variables, *VARIABLES}:
@@ -227,12 +227,14 @@ def test_the_node_may_write_to_each_data_directory(directories: Any) -> None:
 def test_a_secret_may_be_digits() -> None:
     cluster = make_new_cluster(**{**SECURED, "password": "123456", "keystore": {"bootstrap.password": "123456"}})
     assert list_tasks("elasticsearch", cluster.plan())
-    assert cluster.check().configs["es1"]["keystore"] == {"bootstrap.password": "123456"}
+    assert cluster.check().nodes["es1"].config["keystore"] == {"bootstrap.password": "123456"}
 
 
 def test_the_longest_election_follows_from_the_settings() -> None:
     lab = FakeCluster(fault_interval_ms=500, fault_timeout_ms=1500, fault_retries=2, publish_timeout_ms=2000)
-    assert [compute_longest_election_ms(item.check().configs["es1"]["settings"]) for item in (lab, FakeCluster())] == [
+    assert [
+        compute_longest_election_ms(item.check().nodes["es1"].config["settings"]) for item in (lab, FakeCluster())
+    ] == [
         9000,
         66000,
     ]

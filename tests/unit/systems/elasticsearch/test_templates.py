@@ -129,7 +129,7 @@ def test_names_users_and_directories_follow_the_variables() -> None:
     names = {"service_name": "es", "service_user": "search", "service_group": "staff"}
     paths = {"unit_dir": "/usr/local/lib/systemd/system", "work_dir": "/srv/work", "runtime_dir": "/run/es"}
     source = {"url": "https://example.test/es.tar.gz", "checksum": "sha256:00"}
-    config = FakeCluster(install="archive", source=source, **names, **paths).check().configs["es1"]
+    config = FakeCluster(install="archive", source=source, **names, **paths).check().nodes["es1"].config
     lines = config["files"]["/usr/local/lib/systemd/system/es.service"].splitlines()
     assert {"User=search", "Group=staff", "CacheDirectory=es", "EnvironmentFile=-/run/es/es-forming.env"} <= set(lines)
     assert config["download"].startswith("/srv/work/")

@@ -31,8 +31,8 @@ def render_roles(cluster: FakeCluster, present: list[Data | None]) -> list[Data]
             host, settings={"http.port": "9200", **(roles or {})}, joined="" if roles is NEW else "/j"
         )
     return [
-        {name: value for name, value in config["settings"].items() if name in (*FORMER, *BEFORE_7_9)}
-        for config in cluster.build_cluster().configs.values()
+        {name: value for name, value in node.config["settings"].items() if name in (*FORMER, *BEFORE_7_9)}
+        for node in cluster.build_cluster().nodes.values()
     ]
 
 

@@ -81,7 +81,7 @@ def test_a_restore_replaces_no_index_or_stream_in_use() -> None:
 def test_no_certificate_of_a_foreign_ca_reaches_the_nodes(tmp_path: Path) -> None:
     issue_certificate(str(tmp_path), "logs", "es1", ["es1"], 100)
     cluster = FakeCluster(**{**SECURED, "transport_tls": {}}, ca_dir=str(tmp_path))
-    cluster.update_states(settings=cluster.start_run().render().configs["es1"]["settings"])
+    cluster.update_states(settings=cluster.start_run().render().nodes["es1"].config["settings"])
     with pytest.raises(ValidationError, match="does not trust the CA"):
         plan(cluster.update_states(trusted_cas=["another"]), "rotate")
     cluster.update_states(trusted_cas=read_certificates(f"{tmp_path}/ca.crt"))
@@ -128,7 +128,7 @@ def test_each_verb_runs_its_own_tasks(verb: str, task: str) -> None:
 
 def test_a_new_password_is_set_without_a_new_certificate() -> None:
     cluster = FakeCluster(**SECURED).update_states(has_former_password=True)
-    cluster.update_states(settings=cluster.start_run().render().configs["es1"]["settings"])
+    cluster.update_states(settings=cluster.start_run().render().nodes["es1"].config["settings"])
     assert list_tasks("elasticsearch", plan(cluster, "rotate", secrets=["password"]), "rotate") == [
         "Replace the password"
     ]

@@ -26,7 +26,7 @@ def test_the_daemon_reads_what_the_variables_say() -> None:
         {**GROUP, "health_checks": [{"url": "http://[::1]/?a=b"}, {"tcp": "5432", "start_period": 0}, command]},
         {"node": "n2", "cloud_address": {"assign_command": "/bin/assign 1", "status_command": "/bin/has"}},
     ]
-    rendered = Pair(vip_groups=groups, network_answers_arp=True).build_cluster().configs["n1"]["rendered"]
+    rendered = Pair(vip_groups=groups, network_answers_arp=True).build_cluster().nodes["n1"].config["rendered"]
     settings = parse_ha_cf(rendered["ha.cf"]["text"]).draft
     assert settings.network_answers_arp
     assert settings.health_checks == (

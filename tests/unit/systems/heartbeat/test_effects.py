@@ -10,7 +10,6 @@ from __future__ import annotations
 import copy
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -120,8 +119,8 @@ class ServingPair(Pair):
         self.running_variables = {**RUNNING, **variables}
         self.units = dict[str, Any]()
         self.change()
-        for host, config in self.start_run().render().configs.items():
-            self._install(host, config)
+        for host, node in self.start_run().render().nodes.items():
+            self._install(host, node.config)
 
     def _replace_node(self, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(support.Tools, "list_pending", lambda _tools: [])
@@ -193,8 +192,8 @@ class ServingPair(Pair):
     def build_cluster(self, **request: Any) -> AnyCluster:
         """Return what the step plan gets, with the role's own validation."""
         cluster = super().build_cluster(**request)
-        validations = {host: self._validate(host, config) for host, config in cluster.configs.items()}
-        return replace(cluster, validations=validations)
+        validations = {host: self._validate(host, node.config) for host, node in cluster.nodes.items()}
+        return cluster.add_results(validation=validations)
 
     def describe_plan(self) -> str:
         """Return each step with what clients will notice, or the refusal."""
@@ -202,7 +201,7 @@ class ServingPair(Pair):
             plan = self.plan(acceptance=consent("service-ends"))
         except ValidationError as error:
             return f"refused: {error}"
-        text = "; ".join(f"{step.node} {step.action}: {step.clients}" for step in (*plan.install_steps, *plan.steps))
+        text = "; ".join(f"{step.node} {step.action}: {step.clients}" for step in (*plan.install_rows, *plan.rows))
         # Whatever the variable: consent is needed if, and only if, the plan ends something.
         assert any(finding.rule == "service-ends" for finding in plan.findings) == (" ends" in text)
         return text

@@ -93,9 +93,9 @@ def pair(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Pair:
 
 def test_the_standby_comes_first_and_the_plan_names_each_move(pair: Pair) -> None:
     moves = [("n1", f"{VIP} handed over to {node}; restart of shop") for node in ("n2", "n1")]
-    assert [(step.node, step.clients) for step in pair.plan().steps] == [("n2", "nothing")] * 2 + moves
+    assert [(step.node, step.clients) for step in pair.plan().rows] == [("n2", "nothing")] * 2 + moves
     pair.write("ha.cf", HA_CF.replace(" on", " off"))
-    assert pair.plan().steps[-1].clients == "nothing"
+    assert pair.plan().rows[-1].clients == "nothing"
 
 
 @pytest.mark.parametrize(
@@ -119,7 +119,7 @@ def test_a_node_is_drained_before_its_daemon_is_replaced(pair: Pair) -> None:
 def test_a_second_run_has_nothing_to_migrate(pair: Pair) -> None:
     assert not list_tasks("heartbeat", pair.plan("back"))
     pair.write("hbctl", "", ["n2"])
-    assert [step.node for step in pair.plan("back").steps] == ["n2"]
+    assert [step.node for step in pair.plan("back").rows] == ["n2"]
     assert list_tasks("heartbeat", pair.plan("back")) == ["migrate_clean"]
     pair.views = {"n1": make_view(OURS, True), "n2": make_view(OURS)}
     assert not is_migration(pair.cluster("forward"))
@@ -196,7 +196,7 @@ def test_files_that_the_daemon_has_not_read_are_refused(pair: Pair) -> None:
     assert pair.plan().findings == []
     os.utime(pair.directory / "register", (1, 1))
     assert {(finding.rule, finding.refusal) for finding in pair.plan().findings} == {("files-not-loaded", "consent")}
-    assert pair.plan().steps
+    assert pair.plan().rows
 
 
 def test_a_new_daemon_that_does_not_work_can_be_taken_back(pair: Pair, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -31,7 +31,7 @@ RESTART = {"action": "restart", "reasons": ["x"]}
 
 def test_a_cluster_that_is_as_wanted_needs_nothing() -> None:
     plan = Pair().plan()
-    assert (list_install_tasks("heartbeat", plan), plan.steps, list_tasks("heartbeat", plan)) == ([], [], [])
+    assert (list_install_tasks("heartbeat", plan), plan.rows, list_tasks("heartbeat", plan)) == ([], [], [])
 
 
 def test_a_damaged_program_fails_verify_and_does_not_stop_its_repair() -> None:
@@ -41,7 +41,7 @@ def test_a_damaged_program_fails_verify_and_does_not_stop_its_repair() -> None:
     ]
     assert [finding.rule for finding in judge_states(HEARTBEAT, pair.states).errors] == ["start-program-damaged"]
     pair.validations["n2"] = RESTART
-    assert {step.node for step in pair.plan().steps} == {"n2"}
+    assert {step.node for step in pair.plan().rows} == {"n2"}
 
 
 def test_a_vip_that_another_machine_has_too_is_not_healthy() -> None:
@@ -223,7 +223,7 @@ def make_authkeys(secret: str) -> dict[str, bytes]:
 
 def test_the_key_of_any_member_is_taken_and_generated_only_if_none_has_one() -> None:
     pair = Pair()
-    first, second = (config["rendered"]["authkeys"]["text"] for config in pair.start_run().render().configs.values())
+    first, second = (node.config["rendered"]["authkeys"]["text"] for node in pair.start_run().render().nodes.values())
     assert re.fullmatch(r"auth 1\n1 sha256 [0-9a-f]{64}\n", first)
     assert first == second
     pair.node_files["n2"] = make_authkeys("theirs")
@@ -239,7 +239,7 @@ def test_a_hook_is_a_program_of_any_kind(tmp_path: Path) -> None:
     (tmp_path / "files" / "program").write_bytes(b"\x7fELF")
     hooks = [{"name": "a", "src": "program"}, {"name": "b", "content": "#!/bin/sh\n"}, {"name": "c", "state": "absent"}]
     pair = Pair(directory=tmp_path, notify_hooks=hooks, notify_files=[{"name": "p", "content": "secret"}])
-    config = pair.start_run().render().configs["n1"]
+    config = pair.start_run().render().nodes["n1"].config
     assert [entry["path"] for entry in config["support_files"][-3:]] == [[f"/etc/ha.d/notify.d/{n}"] for n in "abc"]
     assert config["support_files"][-3]["content"] == "f0VMRg=="
     assert config["hooks"] == {"a": True, "b": True, "c": False}
@@ -285,7 +285,7 @@ def test_a_wrong_variable_is_refused(variables: dict[str, Any], error: str) -> N
     ],
 )
 def test_only_root_can_read_a_ha_cf_with_a_password(variables: dict[str, Any]) -> None:
-    entries = Pair(**variables).start_run().render().configs["n1"]["daemon_files"]
+    entries = Pair(**variables).start_run().render().nodes["n1"].config["daemon_files"]
     assert [entry["mode"] for entry in entries if "Sesame" in entry["content"]] == ["0600"]
 
 
@@ -357,9 +357,9 @@ def test_files_of_the_operator_are_replaced_only_when_a_variable_says_so() -> No
     pair.validations["n2"] = {"foreign_files": ["/etc/ha.d/ha.cf"], "action": "reload"}
     assert "heartbeat_keep_config" in pair.get_refusal()
     pair.set_variables(replace_config=True)
-    assert pair.plan().steps
+    assert pair.plan().rows
     pair.set_variables(keep_config=True)
-    entries = pair.start_run().render().configs["n1"]["daemon_files"]
+    entries = pair.start_run().render().nodes["n1"].config["daemon_files"]
     assert [entry["path"] for entry in entries] == [["/etc/systemd/system/heartbeat.service"]]
 
 

@@ -63,7 +63,7 @@ def test_a_wrong_template_is_refused(tmp_path: Path, file: str, text: str, error
 def test_a_plain_file_needs_no_links_from_the_variables(tmp_path: Path) -> None:
     text = "node n1 n2\nucast eth0 192.0.2.11\nucast eth0 192.0.2.12\nlogfile /var/log/ha/log\n"
     pair = make_pair(tmp_path, "ha.cf", text, links=[{"device": "eth9"}])
-    config = pair.build_cluster().configs["n2"]
+    config = pair.build_cluster().nodes["n2"].config
     assert config["rendered"]["ha.cf"]["content"] == f"# Ansible managed: role steadfast.ha.heartbeat\n{text}"
     assert "\nReadWritePaths=-/var/log/ha\n" in config["daemon_files"][0]["content"]
     assert pair.decide().verdict.errors == []

@@ -64,9 +64,9 @@ def make_state(number: int) -> dict[str, Any]:
 def write_files(directory: Path, hosts: dict[str, dict[str, Any]]) -> None:
     """Write the files of each host into a directory of its name."""
     states = {host: make_state(number) for number, host in enumerate(hosts, 1)}
-    for host, config in PipelineRun(HEARTBEAT, hosts, states).render().configs.items():
+    for host, node in PipelineRun(HEARTBEAT, hosts, states).render().nodes.items():
         (directory / host).mkdir()
-        for entry in (*config["daemon_files"], *config["support_files"], config["metrics_unit"]):
+        for entry in (*node.config["daemon_files"], *node.config["support_files"], node.config["metrics_unit"]):
             if "content" in entry:
                 path = directory / host / Path(entry["path"][0]).name
                 path.touch(0o600)
@@ -213,5 +213,5 @@ def test_the_cluster_network_gets_a_link_unless_it_has_one() -> None:
     ],
 )
 def test_the_unit_opens_what_ha_cf_names(directives: dict[str, str], lines: list[str]) -> None:
-    unit = Pair(directives=directives).start_run().render().configs["n1"]["daemon_files"][0]["content"]
+    unit = Pair(directives=directives).start_run().render().nodes["n1"].config["daemon_files"][0]["content"]
     assert [line for line in unit.splitlines() if re.match("ReadWrite|Device|PrivateDev", line)] == lines

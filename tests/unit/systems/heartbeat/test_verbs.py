@@ -19,7 +19,7 @@ from role_tasks import list_turn_tasks
 @pytest.mark.parametrize(("verb", "node"), [("drain", "n1"), ("restart", ""), ("move", "n2")])
 def test_a_drained_node_cannot_take_over(verb: str, node: str) -> None:
     pair = Pair()
-    assert pair.plan(verb=verb, node=node).steps
+    assert pair.plan(verb=verb, node=node).rows
     pair.states["n2"]["status"]["drained"] = ["n2"]
     assert "heartbeat_undrain -e ha_node=n2" in pair.get_refusal(verb=verb, node=node)
 
@@ -30,7 +30,7 @@ def test_a_node_whose_unit_cannot_start_cannot_take_over(verb: str, node: str, l
     pair = Pair()
     pair.states["n2"]["unusable_units"] = {"shop": load_state}
     assert "n2" in pair.get_refusal(verb=verb, node=node)
-    assert pair.plan(verb="drain", node="n2").steps
+    assert pair.plan(verb="drain", node="n2").rows
 
 
 def test_a_replica_cannot_take_over() -> None:
@@ -38,7 +38,7 @@ def test_a_replica_cannot_take_over() -> None:
     pair.states["n2"]["status"]["groups"][0]["checks"] = [{"primary_only": True, "state": "failing"}]
     for verb, node in (("drain", "n1"), ("restart", "")):
         assert "Switch your database over first" in pair.get_refusal(verb=verb, node=node)
-    assert pair.plan(verb="drain", node="n2").steps
+    assert pair.plan(verb="drain", node="n2").rows
     pair.validations["n1"] = {"action": "restart"}
     assert "A check with primary_only keeps the VIP on this node" in pair.get_refusal()
 
@@ -76,9 +76,9 @@ def test_other_changes_come_first(verb: str) -> None:
 
 def test_the_new_key_is_from_the_inventory_or_generated() -> None:
     pair = Pair(key="the-former-secret")
-    content = pair.start_run().render().configs["n1"]["rendered"]["authkeys"]["content"]
+    content = pair.start_run().render().nodes["n1"].config["rendered"]["authkeys"]["content"]
     pair.node_files = {host: {"/etc/ha.d/authkeys": content.encode()} for host in pair.members}
-    assert not pair.plan(verb="rotate").steps
+    assert not pair.plan(verb="rotate").rows
     for key in ("the-following-secret", ""):
         pair.set_variables(key=key)
         (text,) = {str(turn["text"]) for turn in pair.plan(verb="rotate").turns[-1].hosts.values()}

@@ -37,7 +37,7 @@ CHECKED = {
 def test_the_plan_names_what_ends_on_the_master(before: dict[str, Any], effect: str) -> None:
     group = Group(2, **before).start()
     group.set_variables()
-    assert {step.node: step.clients for step in group.plan("service-ends").steps} == {"n1": effect, "n2": "nothing"}
+    assert {step.node: step.clients for step in group.plan("service-ends").rows} == {"n1": effect, "n2": "nothing"}
 
 
 @pytest.mark.parametrize(
@@ -53,7 +53,7 @@ def test_an_instance_without_a_check_gets_a_warning(variables: dict[str, Any], c
 def test_a_drained_node_does_not_lose_its_switch(path: str) -> None:
     group = Group(2).start()
     group.states["n2"]["is_in_maintenance"] = True
-    assert group.plan().steps == []
+    assert group.plan().rows == []
     group.set_variables(maintenance_file=path)
     with pytest.raises(ValidationError, match="n2 is drained by /etc/keepalived/maintenance"):
         group.plan()
@@ -78,7 +78,7 @@ def test_a_new_member_of_a_sync_group_is_loaded_on_all_nodes_at_once() -> None:
     group = Group(2).start()
     group.set_variables(instances=[{**WEB, "addresses": [*WEB["addresses"], {"ip": "2001:db8::100"}]}])
     assert list_tasks("keepalived", group.plan()) == ["change_all"]
-    assert group.plan().steps[-1].clients == "web interrupted, up to 3.7 s"
+    assert group.plan().rows[-1].clients == "web interrupted, up to 3.7 s"
 
 
 @pytest.mark.parametrize(("address", "is_ready"), [("0.0.0.0", True), (VIP, True), ("127.0.0.1", False)])

@@ -24,7 +24,7 @@ from module_utils.systems.keepalived.change import validate
 from module_utils.systems.keepalived.config.options import Options
 from module_utils.systems.keepalived.rules import runtime
 from module_utils.systems.keepalived.system import KEEPALIVED
-from pipeline_run import ROOT
+from pipeline_run import ROOT, collect_configs
 from role_tasks import list_turn_tasks
 
 CHECK = {"name": "check", "service": "nginx.service"}
@@ -157,7 +157,7 @@ class ServingGroup(Group):
         self.running_variables = {**RUNNING, **variables}
         self.change()
         self.start()
-        self.installed = self.make_run().render().configs
+        self.installed = collect_configs(self.make_run().render())
         for config in self.installed.values():
             conf = {"path": [config["conf"]["path"]], "content": config["conf"]["content"]}
             for entry in (conf, config["drop_in"], *config["support_files"]):
@@ -223,8 +223,8 @@ class ServingGroup(Group):
             return f"refused: {error}"
         # Whatever the variable: consent is needed if, and only if, the plan ends an address or a virtual server.
         ending = r"(^(web|192[\d.]+)(, .*)?|virtual_server .*) ends(;|$)"
-        assert ("service-ends" in self.rules) == any(re.search(ending, step.clients) for step in plan.steps)
-        return "; ".join(f"{step.node} {step.action}: {step.clients}" for step in (*plan.install_steps, *plan.steps))
+        assert ("service-ends" in self.rules) == any(re.search(ending, step.clients) for step in plan.rows)
+        return "; ".join(f"{step.node} {step.action}: {step.clients}" for step in (*plan.install_rows, *plan.rows))
 
 
 @pytest.fixture(scope="module")
@@ -294,7 +294,7 @@ def test_a_restart_names_the_move_back(preempts: bool) -> None:
 def test_the_diff_is_against_the_file_in_use(group: ServingGroup) -> None:
     group.installed["n1"]["conf"]["path"] = "/etc/site.conf"
     group.files["/etc/site.conf"] = "vrrp_instance old {\n}\n"
-    diffs = "".join(group.build_cluster().validations["n1"]["diffs"])
+    diffs = "".join(group.build_cluster().nodes["n1"].validation["diffs"])
     assert "/etc/site.conf (in use now" in diffs
     assert "-vrrp_instance old" in diffs
 

@@ -79,7 +79,7 @@ def test_with_selinux_each_command_leaves_the_domain_of_the_daemon_and_means_the
 def test_an_own_template_gets_the_launcher_and_keeps_its_choice_of_security(tmp_path: Path) -> None:
     (tmp_path / "own.j2").write_text("{% include 'keepalived.conf.j2' %}\n")
     variables = {**VARIABLES, "config_template": "own.j2", "script_security_enabled": False}
-    config = enforce(Group(2, tmp_path, **variables)).make_run().render().configs["n1"]
+    config = enforce(Group(2, tmp_path, **variables)).make_run().render().nodes["n1"].config
     assert f'"{DIRECTORY}/steadfast-exec secure=false /opt/here"' in config["conf"]["content"]
     assert [f"{DIRECTORY}/steadfast-exec"] in [entry["path"] for entry in config["support_files"]]
 

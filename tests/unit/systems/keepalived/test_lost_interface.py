@@ -46,7 +46,7 @@ def lose_interface(group: Group, host: str) -> None:
     state: Any = group.states[host]
     state["lost_interfaces"] = {"web": "eth0"}
     state["problems"] = list_problems(state)
-    config = group.make_run().render().configs[host]
+    config = group.make_run().render().nodes[host].config
     reasons = list_restart_reasons(lambda _command: (0, "", ""), config, 0, PATH, 0)
     group.restart_reasons[host] = [reason for reason in reasons if "eth0" in reason]
 

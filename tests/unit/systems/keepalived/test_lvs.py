@@ -68,7 +68,7 @@ def test_a_real_server_without_a_check_is_asked() -> None:
 def test_nat_is_refused_until_the_variables_switch_forwarding_on() -> None:
     servers: Any = [{"ip": VIP, "port": 80, "method": "NAT", "real_servers": [{"ip": "198.51.100.21", "port": 80}]}]
     assert "net.ipv4.ip_forward: 1" in Group(2, instances=[WEB], virtual_servers=servers).get_error()
-    assert Group(2, instances=[WEB], virtual_servers=servers, sysctl={"net.ipv4.ip_forward": 1}).plan().steps
+    assert Group(2, instances=[WEB], virtual_servers=servers, sysctl={"net.ipv4.ip_forward": 1}).plan().rows
 
 
 def judge(service: Any) -> list[str]:

@@ -17,7 +17,7 @@ LONG_PASSWORD = BY_HAND.replace("interface", "authentication {\nauth_type PASS\n
 
 def test_an_unchanged_group_needs_nothing() -> None:
     plan = Group().start().plan()
-    assert (plan.steps, list_tasks("keepalived", plan), list_install_tasks("keepalived", plan)) == ([], [], [])
+    assert (plan.rows, list_tasks("keepalived", plan), list_install_tasks("keepalived", plan)) == ([], [], [])
 
 
 def test_new_nodes_start_together_and_are_tested_after_the_installation() -> None:
@@ -36,7 +36,7 @@ def test_a_reload_goes_through_the_nodes_and_the_master_comes_last() -> None:
     group = Group().start()
     group.set_variables(priority_step=5)
     plan = group.plan()
-    assert [(step.node, step.action, step.clients) for step in plan.steps] == [
+    assert [(step.node, step.action, step.clients) for step in plan.rows] == [
         (node, "reload", "nothing") for node in ("n2", "n3", "n1")
     ]
     assert (list_tasks("keepalived", plan), plan.turns[-1].hosts) == (
@@ -48,21 +48,21 @@ def test_a_reload_goes_through_the_nodes_and_the_master_comes_last() -> None:
 def test_a_restart_of_the_master_shows_what_clients_notice() -> None:
     group = Group().start()
     group.restart_reasons["n1"] = ["the settings of its unit have changed"]
-    (step,) = group.plan().steps
+    (step,) = group.plan().rows
     assert (step.node, step.action, step.clients) == ("n1", "restart", "web moves, up to 0.8 s")
 
 
 def test_an_address_that_ends_is_shown() -> None:
     group = Group().start()
     group.set_variables(instances=[{**WEB, "name": "other", "addresses": [{"ip": "192.0.2.101"}]}])
-    assert [step.clients for step in group.plan("service-ends").steps] == ["nothing", "nothing", "web ends"]
+    assert [step.clients for step in group.plan("service-ends").rows] == ["nothing", "nothing", "web ends"]
 
 
 def test_the_removal_of_one_instance_shows_that_the_other_moves() -> None:
     other = {"name": "other", "virtual_router_id": 52, "addresses": [{"ip": "192.0.2.101"}]}
     group = Group(instances=[WEB, other]).start()
     group.set_variables()
-    assert group.plan("service-ends:192.0.2.101").steps[-1].clients == "other ends; web moves, up to 0.8 s"
+    assert group.plan("service-ends:192.0.2.101").rows[-1].clients == "other ends; web moves, up to 0.8 s"
 
 
 @pytest.mark.parametrize(("size", "reloads"), [(1, ["n1"]), (2, ["n2", "n1"])])
@@ -90,7 +90,7 @@ def test_a_member_that_the_new_files_still_name_is_unknown() -> None:
     instance = {**WEB, "extra": "unicast_peer {\n192.0.2.77\n}"}
     group = Group(instances=[instance]).start()
     group.restart_reasons["n3"] = ["x"]
-    assert group.plan().steps
+    assert group.plan().rows
     assert "member-unknown" in group.rules
 
 
@@ -125,7 +125,7 @@ def test_the_only_node_that_serves_is_not_restarted() -> None:
     group.restart_reasons["n1"] = ["x"]
     group.states["n2"]["is_in_maintenance"] = True
     assert group.get_error().endswith("-e ha_accept=restart-without-standby:n1")
-    assert group.plan("restart-without-standby:n1").steps[0].clients.startswith("web interrupted")
+    assert group.plan("restart-without-standby:n1").rows[0].clients.startswith("web interrupted")
 
 
 def test_an_absent_member_stays_in_the_configuration() -> None:
@@ -141,7 +141,7 @@ def test_variables_that_were_not_loaded_remove_no_address() -> None:
     group = Group().start()
     group.set_variables(instances=[])
     assert group.get_error().endswith("-e ha_accept=service-ends:192.0.2.100")
-    assert group.plan("service-ends").steps[-1].clients == "web ends"
+    assert group.plan("service-ends").rows[-1].clients == "web ends"
 
 
 def test_the_address_of_another_machine_is_noticed() -> None:
@@ -197,7 +197,7 @@ def test_the_plan_says_that_a_new_check_with_a_weight_may_move_the_vip(weight: i
     group.set_variables(instances=instances, scripts=[{"name": "a", "command": "/bin/false", "weight": weight}])
     group.start()
     group.variables["scripts"] = [{"name": "a", "command": "/bin/true", "weight": weight}]
-    assert ("web may move and come back" in group.plan().steps[-1].clients) == bool(weight)
+    assert ("web may move and come back" in group.plan().rows[-1].clients) == bool(weight)
 
 
 @pytest.mark.parametrize("state", [{"is_in_maintenance": True}, {"pid": 0}], ids=["drained", "down"])
@@ -266,5 +266,5 @@ def test_a_new_name_does_not_hide_a_change_that_gives_two_masters(text: str, ins
 
 
 def test_a_renamed_instance_moves_and_does_not_end() -> None:
-    last = build_by_hand(BY_HAND).plan().steps[-1]
+    last = build_by_hand(BY_HAND).plan().rows[-1]
     assert (last.reason, last.clients) == ("VI_1 is renamed", "VI_1 moves")

@@ -10,7 +10,7 @@ import pytest
 import yaml
 from keepalived_group import VIP, WEB, Group, find_block, make_idle
 from module_utils.systems.keepalived.config import header, params, values
-from pipeline_run import ROOT
+from pipeline_run import ROOT, collect_configs
 
 DUAL_STACK = [{"ip": VIP}, {"ip": "2001:db8::100"}]
 
@@ -72,7 +72,7 @@ def test_lvs_is_rendered_and_the_unit_may_load_its_module() -> None:
         "ip": VIP, "port": 80, "scheduler": "rr", "sorry_server": {"ip": "10.0.0.9", "port": 80},
         "real_servers": [{"ip": "10.0.0.1", "port": 80, "weight": 1, "checks": checks}],
     }  # fmt: skip
-    config = Group(virtual_servers=[server]).make_run().render().configs["n1"]
+    config = Group(virtual_servers=[server]).make_run().render().nodes["n1"].config
     real = ["weight 1", ("TCP_CHECK", ["connect_timeout 3"]), ("HTTP_GET", [("url", ["path /", "status_code 200"])])]
     assert find_block(config["conf"]["text"], f"virtual_server {VIP} 80") == [
         "lvs_sched rr",
@@ -231,7 +231,7 @@ def test_a_password_is_written_as_it_is_sent(password: str, sent: str) -> None:
 
 def test_the_shared_hash_leaves_out_what_differs_between_nodes() -> None:
     def list_hashes(group: Group) -> set[str]:
-        configs = group.make_run().render().configs.values()
+        configs = collect_configs(group.make_run().render()).values()
         return {header.parse_header(config["conf"]["content"]).shared_hash for config in configs}
 
     group = Group(by_host={"n2": {"instances": [{**WEB, "interface": "eth7"}], "host_extra": "other words\n"}})
@@ -248,7 +248,7 @@ def test_a_single_node_has_no_peers() -> None:
 
 def test_unit_and_support_files() -> None:
     group = Group(1)
-    config = group.make_run().render().configs["n1"]
+    config = group.make_run().render().nodes["n1"].config
     unit = config["drop_in"]["content"].splitlines()
     assert {"NoNewPrivileges=true", "ProtectKernelModules=true", "ReadWritePaths=-/etc/keepalived"} <= set(unit)
     assert "ExecStart=/usr/sbin/keepalived --dont-fork $DAEMON_ARGS --use-file=/etc/keepalived/keepalived.conf" in unit
@@ -297,7 +297,7 @@ def test_the_other_examples_are_accepted_without_a_warning(name: str) -> None:
 
 
 def test_no_support_file_has_a_variable_that_was_not_rendered() -> None:
-    files = Group(1).make_run().render().configs["n1"]["support_files"]
+    files = Group(1).make_run().render().nodes["n1"].config["support_files"]
     assert [entry["path"] for entry in files if "{{" in entry.get("content", "")] == []
 
 

@@ -19,7 +19,7 @@ def test_bare_nodes_are_not_set_up(verb: str) -> None:
 @pytest.mark.parametrize(("verb", "node"), [("drain", "n1"), ("restart", ""), ("move", "n2")])
 def test_a_drained_node_cannot_take_over(verb: str, node: str) -> None:
     group = Group(2).start()
-    assert group.plan(verb=verb, node=node).steps
+    assert group.plan(verb=verb, node=node).rows
     group.states["n2"]["is_in_maintenance"] = True
     assert "keepalived_undrain -e ha_node=n2" in group.get_error(verb=verb, node=node)
 
@@ -29,16 +29,16 @@ def test_a_move_ends_its_own_drains_only() -> None:
     assert group.plan(verb="move", node="n3").details["drained"] == ["n2", "n1"]
     group.states["n2"]["is_in_maintenance"] = True
     assert group.plan(verb="move", node="n3").details["undrained"] == ["n1"]
-    assert not group.plan(verb="move", node="n1").steps
+    assert not group.plan(verb="move", node="n1").rows
     group.states["n2"]["is_drained_by_move"] = True
     assert group.plan(verb="move", node="n1").details == {"node": "n1", "drained": [], "undrained": ["n2"]}
-    assert group.plan(verb="drain", node="n2").steps, "the next move would end that drain"
+    assert group.plan(verb="drain", node="n2").rows, "the next move would end that drain"
 
 
 def test_a_move_is_refused_if_it_would_not_last_or_would_take_more() -> None:
     group = Group(2, instances=[WEB, {**MAIL, "preempt": True}]).start()
     assert "n1 would take mail back at once" in group.get_error(verb="move", node="n2")
-    assert group.plan(verb="move", node="n2", resource=VIP).steps[-1].clients == "mail moves to n1"
+    assert group.plan(verb="move", node="n2", resource=VIP).rows[-1].clients == "mail moves to n1"
     group = Group(2, instances=[WEB, MAIL]).start()
     assert "mail would move, too" in group.get_error(verb="move", node="n2", resource="web")
     assert "did you mean 'web'" in group.get_error(verb="move", node="n2", resource="wbe")
@@ -54,7 +54,7 @@ def test_a_restart_takes_the_master_last_and_no_stopped_node() -> None:
 def test_a_rotation_changes_only_the_password() -> None:
     group = Group(2).start()
     instance = {**WEB, "auth": {"password": "n3w-pass"}}
-    assert not group.plan(verb="rotate").steps
+    assert not group.plan(verb="rotate").rows
     group.set_variables(instances=[instance])
     assert list_tasks("keepalived", group.plan(verb="rotate"), "rotate") == ["change_all"]
     assert "Other changes" in group.get_error(verb="restart")

@@ -78,5 +78,5 @@ def test_the_plan_says_when_a_reload_lets_another_node_preempt(preempt: bool, ef
     group = Group(2).start()
     group.set_variables(instances=[{**WEB, "preferred": "n2", "preempt": preempt}])
     plan = group.plan()
-    assert {step.node: step.clients for step in plan.steps} == {"n1": effect, "n2": "nothing"}
+    assert {step.node: step.clients for step in plan.rows} == {"n1": effect, "n2": "nothing"}
     assert plan.turns[-1].hosts == {"n1": {"expected": {"holds": holds}}}

@@ -129,7 +129,7 @@ def test_members_that_differ_in_harmless_ways_pass_the_role() -> None:
     )
     cib = states["node1"]["files"]["cib"]
     decision = run.plan({host: {**NOTHING_PENDING, "cib": cib} for host in states})
-    assert {step.action for step in decision.plan.steps} == {"write corosync.conf", "reload corosync on all nodes"}
+    assert {step.action for step in decision.plan.rows} == {"write corosync.conf", "reload corosync on all nodes"}
     assert decision.health.errors == []
     assert "pacemaker_link_monitor_enabled" in adoption.comments
     assert adoption.variables["pacemaker_fence_devices"][0]["parameters"]["pcmk_delay_max"] == 9
@@ -209,7 +209,7 @@ def test_the_former_file_comes_back_only_if_it_still_fits(token: int, units: lis
     run = make_run(totem={"token": token}, adopted=True)
     footprint = {**vars(uninstall.describe_footprint({}, run.parse_params("node1"), None)), "units": units}
     files = {
-        "/etc/corosync/corosync.conf": run.check().configs["node1"]["corosync_conf"]["content"],
+        "/etc/corosync/corosync.conf": run.check().nodes["node1"].config["corosync_conf"]["content"],
         f"{former_files.RECORD_DIR}/record.json": json.dumps({"systems": {"pacemaker": {"footprint": footprint}}}),
     }
     errors = former_files.check_former_files(DEFAULT_LAYOUT, lambda path: files.get(path, CONF).encode())

@@ -109,7 +109,7 @@ def test_the_start_guard(
     (tmp_path / "global").mkdir()
     (tmp_path / "global/pg_control").write_bytes(struct.pack("16xi", state))
     (tmp_path / file).touch()
-    config = Simulator(1, cib_dir=str(tmp_path), resources=resources).check().configs["db1"]
+    config = Simulator(1, cib_dir=str(tmp_path), resources=resources).check().nodes["db1"].config
     guard = config["agents"][-1]
     assert sum(f"ExecCondition={guard['path'][0]}" in file["text"] for file in config["drop_ins"]) == 2
     (setting,) = [entry for entry in config["agents"] if entry["path"] == [CIB_DIR_PATH]]
@@ -130,10 +130,10 @@ def test_a_start_of_all_nodes_needs_consent_if_the_agent_compares_no_data(
     states = {"cib/unguarded_databases": summary["unguarded_databases"]}
     cluster = Simulator(2)
     cluster.machines[0].loaded = {}
-    assert cluster.plan(states).steps
+    assert cluster.plan(states).rows
     cluster.machines[1].loaded = {}
     if agent == "mysql":
         with pytest.raises(ValidationError, match="-e ha_accept=start-promotes-any-node:db"):
             cluster.plan(states)
         cluster.request = Request(Acceptance(["start-promotes-any-node"], is_extra=True))
-    assert cluster.plan(states).steps
+    assert cluster.plan(states).rows

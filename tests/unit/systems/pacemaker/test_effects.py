@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import base64
 import re
-from dataclasses import replace
 from typing import Any
 from xml.etree.ElementTree import Element, SubElement
 
@@ -17,7 +16,7 @@ from module_utils.catalogue.acceptance import Acceptance
 from module_utils.catalogue.output import format_findings
 from module_utils.catalogue.rule import Results, apply_rules
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.plan import format_steps
+from module_utils.pipeline.plan import format_rows
 from module_utils.pipeline.planning.assessment import collect_planned_facts
 from module_utils.pipeline.planning.policy import judge_plan
 from module_utils.systems.pacemaker.change import validate
@@ -152,11 +151,11 @@ def describe_plan(cluster: Simulator, **validation: Any) -> str:
         plan_input = cluster.check()
         decision = decide(
             PACEMAKER,
-            replace(plan_input, validations={host: {**NOTHING_PENDING, **validation} for host in plan_input.params}),
+            plan_input.add_results(validation={host: {**NOTHING_PENDING, **validation} for host in plan_input.params}),
         )
     except ValidationError as error:
         return f"refused: {error}"
-    steps = format_steps([*decision.plan.install_steps, *decision.plan.steps])
+    steps = format_rows([*decision.plan.install_rows, *decision.plan.rows])
     return " ".join([*steps.splitlines()[1:], *list_messages(decision)])
 
 
@@ -175,7 +174,7 @@ def test_a_change_that_a_node_finds(finding: str) -> None:
 
 @pytest.mark.parametrize("variable", ["config_dir", "cib_dir"])
 def test_a_directory_that_the_running_cluster_does_not_have_is_refused(variable: str) -> None:
-    config = Simulator(1, **{"config_dir": "/", "cib_dir": "/", variable: "/nonexistent"}).check().configs["db1"]
+    config = Simulator(1, **{"config_dir": "/", "cib_dir": "/", variable: "/nonexistent"}).check().nodes["db1"].config
     (error,) = validate.check_directories(config)
     assert error.startswith(f"pacemaker_{variable}: ")
 
@@ -190,7 +189,7 @@ def running_cib(new_cib: Element, programs: Cli, settle: Any, pacemaker_programs
     """Return the CIB of a pair in which db1 runs everything."""
     for node in new_cib.iter("node"):
         node.set("uname", f"db{node.get('id')}")
-    config = Simulator(2, **RUNNING).check().configs["db1"]
+    config = Simulator(2, **RUNNING).check().nodes["db1"].config
     cib = CibPatcher(programs, config["configuration"], {}, Scope.ADDITIVE, ["db1", "db2"]).merge(new_cib).cib
     manual_resource = {"id": "by-hand", "class": "ocf", "provider": "pacemaker", "type": "Dummy"}
     operations = SubElement(SubElement(cib.find("configuration/resources"), "primitive", manual_resource), "operations")
@@ -202,7 +201,7 @@ def describe_effect(cli: Cli, live: Element, cluster: Simulator, **variables: An
     """Run the validation of the CIB as the coordinator does."""
     cluster.variables.update(variables)
     plan_input = cluster.check()
-    config = plan_input.configs["db1"]
+    config = plan_input.nodes["db1"].config
     validation: Any = {**NOTHING_PENDING, "errors": [], "warnings": [], "diffs": []}
     params = config["params"]
     patcher = CibPatcher(
@@ -215,7 +214,7 @@ def describe_effect(cli: Cli, live: Element, cluster: Simulator, **variables: An
     assert validation["cib_changes"] or config["joining_nodes"]
     endings = list_endings("; ".join(validation["cib_moves"]))
     assert [finding["subject"] for finding in validation["findings"]] == endings
-    planned = replace(plan_input, validations={**plan_input.validations, "db1": validation})
+    planned = plan_input.add_results(validation={**plan_input.validations, "db1": validation})
     verdict = judge_plan(
         apply_rules(PACEMAKER.rules, collect_planned_facts(PACEMAKER, planned)), Results(), [], Acceptance()
     )

@@ -17,6 +17,7 @@ from module_utils.systems.pacemaker.change.keys import list_outdated_keys, write
 from module_utils.systems.pacemaker.config.layout import DEFAULT_LAYOUT, FENCE_XVM_KEY_PATH, REMOTE_KEY_PATH
 from module_utils.systems.pacemaker.system import PACEMAKER
 from pacemaker_simulator import Machine, Simulator
+from pipeline_run import collect_configs
 
 KEY = bytes(range(256))
 ENCODED = base64.b64encode(KEY).decode()
@@ -26,7 +27,7 @@ XVM = {"name": "vm", "agent": "fence_xvm"}
 
 def list_keys(cluster: Simulator) -> dict[str, str]:
     """Return path -> the key that all hosts get."""
-    first, *others = (config["keys"] for config in cluster.check().configs.values())
+    first, *others = (config["keys"] for config in collect_configs(cluster.check()).values())
     assert all(keys == first for keys in others)
     return {key["path"]: key["content"] for key in first}
 
@@ -54,7 +55,7 @@ def test_a_random_key_is_made_only_if_it_is_needed(variables: dict[str, Any], pa
     assert not set(list_keys(cluster).values()) & set(list_keys(cluster).values())
     assert [warning.split()[0] for warning in cluster.plan().warnings] == paths
     checked = cluster.check()
-    secrets = PACEMAKER.describe_footprint({}, checked.params["db1"], checked.configs["db1"]).secrets
+    secrets = PACEMAKER.describe_footprint({}, checked.params["db1"], checked.nodes["db1"].config).secrets
     assert [path for path in VARIABLES.values() if path in secrets] == paths
 
 

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -34,14 +33,14 @@ def stop_nodes(count: int, stopped: int = 1, **changes: Any) -> Simulator:
 def plan_with_validation(cluster: Simulator, **validation: Any) -> Plan:
     plan_input = cluster.check()
     validations = {host: {**NOTHING_PENDING, **validation} for host in plan_input.params}
-    return PACEMAKER.plan_change(replace(plan_input, validations=validations))
+    return PACEMAKER.plan_change(plan_input.add_results(validation=validations))
 
 
 def test_a_stopped_node_is_a_warning_unless_it_is_unclean() -> None:
     cluster = stop_nodes(3)
     plan = cluster.plan()
     states = cluster.check().states
-    assert (plan.steps, plan.expected["db1"]) == ([], {"expected_nodes": ["db1", "db2"]})
+    assert (plan.rows, plan.expected["db1"]) == ([], {"expected_nodes": ["db1", "db2"]})
     assert f"db3: {STOP_MESSAGE}" in judge(states)[1][0]
     assert judge(states)[1][0] in list_messages(decide(PACEMAKER, cluster.check()))
     assert "db3" not in "".join(judge(states)[0])
@@ -50,9 +49,9 @@ def test_a_stopped_node_is_a_warning_unless_it_is_unclean() -> None:
 
 def test_a_stopped_node_gets_its_files_and_no_start() -> None:
     cluster = stop_nodes(3, totem={"token": 5000})
-    assert [step.action for step in cluster.run().steps if step.node == "db3"] == ["write corosync.conf"]
+    assert [step.action for step in cluster.run().rows if step.node == "db3"] == ["write corosync.conf"]
     assert (cluster.machines[2].conf, cluster.machines[2].loaded) == (cluster.machines[0].conf, {})
-    assert cluster.check().configs["db3"]["change"]["services"] == []
+    assert cluster.check().nodes["db3"].config["change"]["services"] == []
     assert [turn.name for turn in plan_with_validation(cluster, upgrades=["pacemaker"]).turns] == ["db2", "db1"]
 
 
@@ -77,7 +76,7 @@ def test_a_helper_that_was_stopped_alone_stays_stopped(service: str) -> None:
     plan_input = cluster.check(
         {"stopped_helpers": {service: STOP_MESSAGE}, "corosync/device": "Connected" if service == "pcsd" else ""}
     )
-    config = plan_input.configs["db1"]
+    config = plan_input.nodes["db1"].config
     assert config["values"]["is_pcsd_stopped"] == (service == "pcsd")
     errors, warnings = judge(plan_input.states)
     assert ("qdevice" in config["change"]["services"], bool(config["pcs_hosts"])) == (

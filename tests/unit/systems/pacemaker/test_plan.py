@@ -25,6 +25,7 @@ from module_utils.systems.pacemaker.read.cli import Cli
 from module_utils.systems.pacemaker.verbs import moves, operations
 from module_utils.systems.pacemaker.verbs.request import Request, plan_request
 from pacemaker_simulator import Machine, Simulator, judge
+from pipeline_run import collect_configs
 from role_tasks import list_tasks
 
 AUTHKEY = base64.b64encode(b"k" * 128).decode()
@@ -173,7 +174,7 @@ def test_a_run_recovers_from_every_outage() -> None:
 def test_a_member_that_has_missed_a_new_key_restarts_alone() -> None:
     cluster = Simulator()
     cluster.machines[0].key = AUTHKEY
-    assert {step.node for step in cluster.run().steps} == {"db1"}
+    assert {step.node for step in cluster.run().rows} == {"db1"}
 
 
 def test_the_newest_cib_of_a_member_wins_only_while_the_cluster_is_down() -> None:
@@ -241,7 +242,7 @@ def test_each_precondition_passes_when_its_advice_is_followed(message: str) -> N
     with pytest.raises(ValidationError, match=message):
         cluster.plan(overrides)
     cluster.variables = {**base_variables, **accepted_variables}
-    assert cluster.plan(later_overrides).steps
+    assert cluster.plan(later_overrides).rows
 
 
 #: part of the refusal -> the state that the members report
@@ -261,7 +262,7 @@ def test_a_new_machine_replaces_a_node_only_when_the_old_one_is_off(message: str
         node.update(pending=False, standby=False, maintenance=False)
     with pytest.raises(ValidationError, match=f"db3 has no files of this cluster.*{message}"):
         cluster.plan(overrides)
-    assert {step.node for step in cluster.run().steps} == {"db3"}
+    assert {step.node for step in cluster.run().rows} == {"db3"}
     assert (cluster.machines[2].node_id, cluster.machines[2].key) == (3, cluster.machines[0].key)
 
 
@@ -272,14 +273,14 @@ def test_an_offline_machine_is_touched_only_with_consent() -> None:
         cluster.variables.update(WITHOUT_DB3, removed_members=consent)
         plan = cluster.plan()
         assert plan.details["hosts"]["remove"] == consent
-        assert "remove db3 from the CIB" in [step.action for step in plan.steps]
+        assert "remove db3 from the CIB" in [step.action for step in plan.rows]
 
 
 def test_node_ids_stay_and_a_new_node_gets_one_that_no_node_has_or_had() -> None:
     cluster = Simulator()
     cluster.machines[1] = Machine("db4", ["10.0.0.4", "10.0.1.4"])
     cluster.machines.reverse()
-    assert cluster.check().configs["db1"]["node_names"] == {"3": "db3", "4": "db4", "1": "db1"}
+    assert cluster.check().nodes["db1"].config["node_names"] == {"3": "db3", "4": "db4", "1": "db1"}
     for old, new, message in (
         ("nodeid: 3", "nodeid: 7", "the cluster knows it as 3. To change an id"),
         ("nodeid: 4", "nodeid: 2", "the nodeid 2 of db4 belongs to db2"),
@@ -304,7 +305,7 @@ def test_node_ids_stay_and_a_new_node_gets_one_that_no_node_has_or_had() -> None
 def test_the_action_follows_the_rendered_text(old: str, new: str, action: str) -> None:
     cluster = Simulator()
     cluster.edit_text = lambda text: text.replace(old, new)
-    assert {config["change"]["action"] for config in cluster.check().configs.values()} == {action}
+    assert {config["change"]["action"] for config in collect_configs(cluster.check()).values()} == {action}
 
 
 def test_a_corosync_conf_that_cannot_be_parsed_is_always_reported() -> None:

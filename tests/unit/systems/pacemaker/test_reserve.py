@@ -86,7 +86,7 @@ def simulate(new_cib: Element, programs: Cli, settle: Any, pacemaker_programs: N
             node.set("uname", f"db{node.get('id')}")
         variables = {"without_fencing": examples.WITHOUT_FENCING, "resources": [APP], **variables}
         cluster = Simulator(2, **variables).check()
-        config = cluster.configs["db1"]
+        config = cluster.nodes["db1"].config
         patcher = CibPatcher(
             programs, config["configuration"], {}, Scope.ADDITIVE, ["db1", "db2"], xml=config["cib_xml"]
         )
@@ -103,7 +103,7 @@ def simulate(new_cib: Element, programs: Cli, settle: Any, pacemaker_programs: N
         (tmp_path / "live.xml").write_text(to_text(cib))
         output = programs.check_output("env", f"CIB_file={tmp_path}/live.xml", "crm_mon", "-1", "--output-as=xml")
         state = {**cluster.states["db1"], **parse_status(output), "quorate": True}
-        state["expectation"]["declared"] = cluster.params["db1"]["declared"]
+        state["expectation"]["declared"] = cluster.nodes["db1"].params["declared"]
         state["template_record"] = parse_record(config["record_files"][-1]["content"] if config["record_files"] else "")
         failover = simulate_failover(programs, state, cib)
         assert failover["error"] == ""
@@ -133,7 +133,7 @@ def test_a_group_that_follows_a_primary_needs_a_replica(change: str, expected: A
 def verify(cluster: Any) -> tuple[list[str], list[str]]:
     """Return the rules on which verify fails, and those of which it warns."""
     for host, state in cluster.states.items():
-        params = cluster.params[host]
+        params = cluster.nodes[host].params
         state["expectation"].update(declared=params["declared"], tolerates=params["tolerates"])
     results = apply_rules(PACEMAKER.rules, collect_facts(PACEMAKER, cluster.states, missing={}))
     verdict = judge_health(results, Acceptance(), allows_intended=False)

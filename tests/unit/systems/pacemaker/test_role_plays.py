@@ -39,7 +39,7 @@ def make_results(cluster: Simulator, *, pushes_cib: bool = False) -> dict[str, A
         "__cluster_values": {
             "by_host": {host: {**values, "authkey": "KEY"} for host, values in plan_input.values.items()}
         },
-        "__cluster_files": {"config": plan_input.configs["db1"], "validation": NOTHING_PENDING},
+        "__cluster_files": {"config": plan_input.nodes["db1"].config, "validation": NOTHING_PENDING},
         "__cluster_plan": {
             **parts,
             "changes": True,

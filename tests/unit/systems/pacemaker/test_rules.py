@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import itertools
-from dataclasses import replace
 from pathlib import Path
 from typing import Any
 from xml.etree.ElementTree import Element
@@ -51,7 +50,7 @@ DISK = {"name": "data", "filesystem": {"device": "/dev/vdb", "directory": "/srv"
 def make_setup(count: int = 2, live: Element | None = None, scope: str = "additive", **variables: Any) -> Setup:
     """Return the cluster that the role builds, with its defaults."""
     variables = {"fence_devices": [make_device("power")], "web_servers": [WEB], **variables}
-    config = Simulator(count, **variables).check().configs["db1"]
+    config = Simulator(count, **variables).check().nodes["db1"].config
     live = elements.make_empty_cib() if live is None else live
     existing = find_existing_objects(live).with_members(list(config["node_names"].values()))
     desired = compose_variables(config["configuration"], {}, {}, existing)
@@ -192,7 +191,7 @@ def test_a_first_run_refuses_a_wrong_plug(tmp_path: Path) -> None:
     cluster = examples.EXAMPLES["fence-wrong-plug"](tmp_path).cluster
     bare = {host: {**make_bare_state(), "interfaces": state["interfaces"]} for host, state in cluster.states.items()}
     with pytest.raises(RefusalError) as refusal:
-        decide(PACEMAKER, replace(cluster, states=bare))
+        decide(PACEMAKER, cluster.add_results(state=bare))
     assert [finding.name for finding in refusal.value.findings] == ["fence-wrong-plug:node2"]
 
 

@@ -7,7 +7,6 @@ from __future__ import annotations
 import itertools
 import struct
 import uuid
-from dataclasses import replace
 from typing import Any, Optional
 from xml.etree.ElementTree import Element
 
@@ -22,6 +21,7 @@ from module_utils.systems.pacemaker.config.sbd import fencing
 from module_utils.systems.pacemaker.read import sbd_devices
 from pacemaker_simulator import Machine, Simulator
 from pacemaker_variables import NOTHING_PENDING, make_run
+from pipeline_run import collect_configs
 from role_tasks import list_tasks
 
 HEADER = {"uuid": "u", "watchdog_timeout": 5, "message_timeout": 10, "nodes": []}
@@ -31,7 +31,7 @@ NO_SBD = {"sbd_enabled": False, "fence_devices": [POWER]}
 
 
 def render(count: int = 3, **variables: Any) -> Any:
-    return make_run(count, **{"sbd_enabled": True, **variables}).render().configs["node1"]
+    return make_run(count, **{"sbd_enabled": True, **variables}).render().nodes["node1"].config
 
 
 def make_disk(header: Optional[dict[str, Any]] = None, **fields: Any) -> Any:
@@ -42,7 +42,9 @@ def make_disk(header: Optional[dict[str, Any]] = None, **fields: Any) -> Any:
 def test_hosts_with_other_watchdogs_have_the_same_fence_device() -> None:
     by_host = {"node2": {"sbd_watchdog": "/dev/watchdog1"}}
     options = {"SBD_DELAY_START": 101, "SBD_STARTMODE": "clean", "SBD_OPTS": "-v"}
-    first, second = make_run(2, by_host, sbd_enabled=True, sbd_options=options, **DISK).render().configs.values()
+    first, second = collect_configs(
+        make_run(2, by_host, sbd_enabled=True, sbd_options=options, **DISK).render()
+    ).values()
     assert first["configuration"] == second["configuration"]
     settings = parse_environment(second["sbd"]["file"]["text"])
     assert (settings["SBD_DEVICE"], settings["SBD_OPTS"]) == ("/dev/a", "-n node2 -v")
@@ -203,9 +205,9 @@ def plan(simulator: Simulator, changes: dict[str, dict[str, Any]], **variables: 
     cluster = simulator.check()
     validations = {
         host: {**NOTHING_PENDING, "sbd": {**sbd_validate.make_no_change(), **changes.get(host, {})}}
-        for host in cluster.configs
+        for host in cluster.nodes
     }
-    return simulator._plan(replace(cluster, validations=validations))
+    return simulator._plan(cluster.add_results(validation=validations))
 
 
 SWITCH_ON = {"reasons": ["sbd does not run"], "files_differ": True}

@@ -149,7 +149,7 @@ def test_no_reason_has_a_secret_of_corosync(is_former_secret: bool, monkeypatch:
     cluster = run.compute_values()
     monkeypatch.setattr(run, "compute_values", lambda: cluster)
     run.states["node1"]["corosync"].update(loaded=parse_config(text).keys, file=summarize_file(text, ""))
-    reasons = run.render().configs["node1"]["change"]["reasons"]
+    reasons = run.render().nodes["node1"].config["change"]["reasons"]
     assert {"totem.cluster_name changes", "totem.token changes"} <= set(reasons), reasons
 
 

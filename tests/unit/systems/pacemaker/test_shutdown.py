@@ -141,7 +141,7 @@ def test_lost_disks_in_verify_and_before_each_stop(
     monkeypatch.setattr(shutdown, "read_sbd_state", lambda *_arguments: checked.states["db1"]["sbd"])
     assert bool(shutdown.check_sbd(lambda _command: (0, "", ""))) != survives
     # A run that stops nothing goes on.
-    assert cluster.plan(overrides).steps == []
+    assert cluster.plan(overrides).rows == []
     cluster.variables["cluster_name"] = "other"
     if not survives:
         for plan in (lambda: cluster.plan(overrides), lambda: plan_restart(checked)):

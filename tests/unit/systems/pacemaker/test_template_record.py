@@ -40,7 +40,7 @@ def plan_record(template: str, present: Any) -> Any:
     """Return the record that a run would write, or None."""
     cluster = Simulator(2, cib_xml=template)
     overrides = {"template_record": present}
-    files = cluster.check(overrides).configs["db1"]["record_files"]
+    files = cluster.check(overrides).nodes["db1"].config["record_files"]
     assert cluster.plan(overrides).details["hosts"]["record"] == (["db1", "db2"] if files else [])
     return parse_record(files[-1]["content"]) if files else None
 

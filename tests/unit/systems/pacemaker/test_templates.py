@@ -15,7 +15,7 @@ from module_utils.systems.pacemaker.config.corosync.parser import index_nodes, p
 from module_utils.systems.pacemaker.system import PACEMAKER
 from pacemaker_simulator import Simulator
 from pacemaker_variables import PacemakerRun, make_bare_state, make_run, render_text
-from pipeline_run import ROOT
+from pipeline_run import ROOT, collect_configs
 
 #: the file that the role wrote before it had a template
 EXPECTED = """\
@@ -67,7 +67,7 @@ def render_keys(count: int = 2, **variables: Any) -> dict[str, str]:
 
 
 def test_the_default_template_writes_the_same_file_as_before() -> None:
-    configs = make_run(totem={"token": "1500"}, links=[{"number": 1, "priority": 5}]).check().configs
+    configs = collect_configs(make_run(totem={"token": "1500"}, links=[{"number": 1, "priority": 5}]).check())
     assert [config["corosync_conf"]["content"] for config in configs.values()] == [EXPECTED, EXPECTED]
 
 
@@ -75,7 +75,7 @@ def test_only_two_nodes_without_another_tie_breaker_get_two_node() -> None:
     assert "quorum.two_node" not in render_keys(3)
     assert "quorum.two_node" not in render_keys(quorum={"auto_tie_breaker": "yes"})
     run = make_run(quorum={"two_node": False})
-    assert "two_node: 0" in run.check().configs["node1"]["corosync_conf"]["text"]
+    assert "two_node: 0" in run.check().nodes["node1"].config["corosync_conf"]["text"]
     assert "the other has no quorum" in run.warnings[0]
 
 
@@ -142,7 +142,7 @@ def test_a_consensus_that_corosync_computes_is_not_checked_against_its_rounding(
 
 
 def test_a_number_is_accepted_where_text_is_meant() -> None:
-    config = make_run(cluster_name=1234).check().configs["node1"]
+    config = make_run(cluster_name=1234).check().nodes["node1"].config
     assert "cluster_name: 1234\n" in config["corosync_conf"]["text"]
 
 
@@ -153,7 +153,7 @@ def test_the_example_inventories_pass_the_rules(name: str) -> None:
     group_variables = yaml.safe_load((directory / "group_vars" / "pacemaker.yml").read_text())
     variables = {host: {**group_variables, **host_variables} for host, host_variables in hosts.items()}
     run = PacemakerRun(PACEMAKER, variables, {host: make_bare_state() for host in hosts})
-    for config in run.check().configs.values():
+    for config in collect_configs(run.check()).values():
         assert len(index_nodes(parse_config(config["corosync_conf"]["text"]).keys)) == len(hosts)
     assert run.warnings == []
 
@@ -166,7 +166,7 @@ def make_run_with_template(directory: Path, text: str, **variables: Any) -> Pace
 
 def test_a_plain_file_decides_the_node_ids(tmp_path: Path) -> None:
     run = make_run_with_template(tmp_path, PLAIN_FILE.replace("nodeid: 2", "nodeid: 9"))
-    assert [config["change"]["node_id"] for config in run.check().configs.values()] == [1, 9]
+    assert [config["change"]["node_id"] for config in collect_configs(run.check()).values()] == [1, 9]
     assert run.warnings == []
 
 
@@ -224,8 +224,8 @@ def test_an_unknown_section_and_other_addresses_get_warnings(tmp_path: Path) -> 
 
 
 def test_the_environment_has_a_template_too(tmp_path: Path) -> None:
-    assert make_run().check().configs["node1"]["environment"]["text"] == ""
-    assert make_run(environment={"B": 1, "A": "x"}).check().configs["node1"]["environment"]["text"] == "A=x\nB=1\n"
+    assert make_run().check().nodes["node1"].config["environment"]["text"] == ""
+    assert make_run(environment={"B": 1, "A": "x"}).check().nodes["node1"].config["environment"]["text"] == "A=x\nB=1\n"
     run = make_run_with_template(
         tmp_path, "A=1\nexport B=2\n", config_template="corosync.conf.j2", environment_template="mine.j2"
     )
@@ -235,13 +235,13 @@ def test_the_environment_has_a_template_too(tmp_path: Path) -> None:
 
 def test_all_secrets_are_masked() -> None:
     cluster = make_run(hacluster_password="horse", secrets={"power": {"password": "staple", "x": None}}).render()
-    values = cluster.values["node1"]
-    secrets = PACEMAKER.list_secrets(Host(cluster.params["node1"], cluster.states["node1"], values))
+    values = cluster.nodes["node1"].values
+    secrets = PACEMAKER.list_secrets(Host(cluster.nodes["node1"].params, cluster.states["node1"], values))
     assert secrets == [values["authkey"], "horse", "staple", *(key["content"] for key in values["keys"])]
 
 
 def test_the_delay_at_boot_covers_token_and_consensus() -> None:
     # 20 s, and 1.2 times that
-    drop_in = Simulator(2, totem={"token": 20000}).check().configs["db1"]["drop_ins"][0]["content"]
+    drop_in = Simulator(2, totem={"token": 20000}).check().nodes["db1"].config["drop_ins"][0]["content"]
     assert "|| sleep 44'" in drop_in
     assert "TimeoutStartSec=104" in drop_in

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import dataclasses
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -63,7 +62,7 @@ def test_a_restart_keeps_the_quorum() -> None:
 def test_the_last_node_is_not_drained() -> None:
     cluster = Simulator(2)
     cluster.request = Request(verb="drain", node="db1")
-    assert not cluster.plan({**NO_OBJECTION, "nodes/db1/standby": True}).steps
+    assert not cluster.plan({**NO_OBJECTION, "nodes/db1/standby": True}).rows
     with pytest.raises(ValidationError, match="pacemaker_undrain -e ha_node=db2"):
         cluster.plan({**NO_OBJECTION, "nodes/db2/standby": True})
 
@@ -78,7 +77,7 @@ def test_an_interrupted_rotation_is_finished(steps: int) -> None:
     (key,) = {machine.key for machine in cluster.machines}
     assert key != former
     cluster.request = Request()
-    assert not cluster.plan().steps
+    assert not cluster.plan().rows
 
 
 def test_a_rotation_changes_only_secrets_and_asks_before_it_ends_a_login() -> None:
@@ -87,8 +86,8 @@ def test_a_rotation_changes_only_secrets_and_asks_before_it_ends_a_login() -> No
     cluster = simulator.check()
 
     def plan(**validation: object) -> Any:
-        validations = {host: {**NOTHING_PENDING, **validation} for host in cluster.params}
-        return plan_rotate(dataclasses.replace(cluster, validations=validations))
+        validations = {host: {**NOTHING_PENDING, **validation} for host in cluster.nodes}
+        return plan_rotate(cluster.add_results(validation=validations))
 
     assert not plan().consent
     assert "only one password" in plan(pcs_reason="why", new_password="declared").consent

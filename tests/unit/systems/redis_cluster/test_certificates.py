@@ -26,7 +26,7 @@ def test_a_certificate_that_expires_soon_gets_a_warning(tmp_path: Path, variable
     path = str(tmp_path / "cert.pem")
     run_command([*OPENSSL, "-days", str(days), "-keyout", str(tmp_path / "key.pem"), "-out", path])
     cluster = make_run(**{**TLS, f"tls_{variable}_file": path}).render()
-    member = list_planned_members(cluster.params["n1"], cluster.configs["n1"], make_validation())[0]
+    member = list_planned_members(cluster.nodes["n1"].params, cluster.nodes["n1"].config, make_validation())[0]
     assert path in member.certificates
     assert read_expiry(run_command, path) == ("soon" if count else "valid")
 

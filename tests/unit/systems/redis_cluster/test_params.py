@@ -111,7 +111,7 @@ def test_members_that_are_down_stay_declared() -> None:
 def test_a_new_host_does_not_coordinate() -> None:
     run = make_run()
     run.states = {**run.states, "n2": make_state(running=True)}
-    assert [config["is_coordinator"] for config in run.render().configs.values()] == [False, True, False]
+    assert [node.config["is_coordinator"] for node in run.render().nodes.values()] == [False, True, False]
 
 
 @pytest.mark.parametrize(

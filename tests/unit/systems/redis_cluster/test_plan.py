@@ -25,14 +25,15 @@ from module_utils.systems.redis_cluster.config.keys import format_keys
 from module_utils.systems.redis_cluster.read.instance import create_stopped_instance
 from module_utils.systems.redis_cluster.read.resp import Credentials
 from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
+from pipeline_run import collect_arguments, list_turns
 from redis_servers import Servers
 from redis_world import HOSTS, PORTS, UNCHANGED, make_run, make_state
 from role_tasks import list_install_tasks, list_tasks, list_turn_tasks
 
 COPY_DATA = "Back up the data that instances would lose when they start"
 APPLY = "Write the files, start the new instances, and reload the others"
-SAVE_SNAPSHOT = "Save an RDB snapshot before the restart of {{ cluster_turn.name }}"
-RESTART_INSTANCE = "Restart the Redis instance {{ cluster_turn.name }}"
+SAVE_SNAPSHOT = "Save an RDB snapshot before the restart of {{ __cluster_steps.restart.name }}"
+RESTART_INSTANCE = "Restart the Redis instance {{ __cluster_steps.restart.name }}"
 RESTART = {"action": "restart"}
 MOVE = {"accept": ["data-move"]}
 RUNNING = {**create_stopped_instance(), "running": True, "stopped": False, "server": "redis 7.0.15", "replicas": 1}
@@ -81,6 +82,7 @@ def make_plan(
         report = {"created": True, "problems": list(problems), "warnings": [], "nodes": {}, "reachable_count": 0}
         states[host] = make_state(running=True, instances=instances, cluster=report, problems=list(problems))
         validations[host] = {
+            "is_package_unit_enabled": False,
             "instances": instances, "server": target, "is_installed": True, "support_files": [],
             "disables_package_unit": False, "writes_password": False, "is_pending": False,
             "preview": {**create_empty_preview(), **dict(preview)},
@@ -89,15 +91,16 @@ def make_plan(
         states[host].update(node)
         validations[host].update(node)
     cluster = render_cluster()
-    params_by_host = {host: {**host_params, **params} for host, host_params in cluster.params.items()}
+    params_by_host = {host: {**member.params, **params} for host, member in cluster.nodes.items()}
     values = {
-        host: {**entry, "goal": {**entry["goal"], "allow_data_move": "data-move" in accept}}
-        for host, entry in cluster.values.items()
+        host: {**member.values, "goal": {**member.values["goal"], "allow_data_move": "data-move" in accept}}
+        for host, member in cluster.nodes.items()
     }
     request = Request(Acceptance(accept, is_extra))
     plan = plan_change(
         dataclasses.replace(
-            cluster, params=params_by_host, states=states, values=values, validations=validations, request=request
+            cluster.add_results(params=params_by_host, state=states, values=values, validation=validations),
+            request=request,
         )
     )
     require_acceptance(plan.findings, request.acceptance)
@@ -129,7 +132,7 @@ def test_starts_and_repairs_are_not_refused_in_an_outage() -> None:
 def test_a_restart_has_one_turn_for_each_instance_and_replicas_come_first() -> None:
     result = make_plan(RESTART)
     assert list_tasks("redis_cluster", result) == [APPLY, "change_topology", "rolling"]
-    assert [turn.name for turn in result.turns] == [f"{host}:{port}" for port in ("7001", "7000") for host in HOSTS]
+    assert list_turns(result) == [f"{host}:{port}" for port in ("7001", "7000") for host in HOSTS]
     assert set(map(tuple, list_turn_tasks("redis_cluster", result))) == {
         (FAIL_OVER, RESTART_INSTANCE, "wait_healthy", FAIL_BACK)
     }
@@ -140,12 +143,15 @@ def test_another_flavour_starts_with_snapshots() -> None:
     node = {"validation": {"is_installed": False, "is_package_unit_enabled": True}}
     installation = list_install_tasks("redis_cluster", result, __cluster_files=node, redis_cluster_source="")
     assert (installation, list_tasks("redis_cluster", result)[0]) == (["install_packages", "retest"], "snapshot")
-    assert "redis_cluster_data_dir=/var/lib/steadfast-redis/before-" in str(result.details["rollback"])
+    assert (
+        "redis_cluster_data_dir=/var/lib/steadfast-redis/before-"
+        in collect_arguments(result, "snapshot")["n1"]["rollback"]
+    )
     assert "snapshot" not in list_tasks("redis_cluster", make_plan(RESTART, "redis 7.0.16"))
 
 
 def test_the_plan_names_the_packages() -> None:
-    assert "redis-server, redis-tools" in make_plan(RESTART, node={"is_installed": False}).install_steps[0].reason
+    assert "redis-server, redis-tools" in make_plan(RESTART, node={"is_installed": False}).install_rows[0].reason
 
 
 def test_the_tag_install_does_not_change_the_password() -> None:
@@ -233,7 +239,7 @@ def test_only_an_unhealthy_cluster_restarts_without_the_health_gate(arguments: A
     plan = make_plan(RESTART, accept=["restart-while-unhealthy"], **arguments)
     tasks = list_turn_tasks("redis_cluster", plan)[0]
     assert ("Wait for the cluster to settle" in tasks, "wait_healthy" not in tasks) == (is_forced, is_forced)
-    assert plan.details["tolerates_failed_repair"] == is_forced
+    assert any(step.arguments.get("tolerates_failure") for step in plan.steps) == is_forced
 
 
 @pytest.mark.parametrize("empty", [{"id": ""}, {"data_format": 0}, {"data_format": 10}])
@@ -251,9 +257,8 @@ def test_no_master_starts_empty_while_its_replica_waits_for_it(empty: Any) -> No
 )
 def test_the_topology_may_lose_only_what_the_plan_shows(instance_changes: Any, losses: list[str]) -> None:
     result = make_plan(instance_changes, preview={"steps": ["discard 3 keys of n1:7000"], "losses": ["n1:7000"]})
-    details: Any = result.details
-    assert details["planned_losses"] == losses
-    assert any("discard 3 keys" in step.reason for step in result.steps) == bool(losses)
+    assert collect_arguments(result, "topology")["n1"]["planned_losses"] == losses
+    assert any("discard 3 keys" in step.reason for step in result.rows) == bool(losses)
 
 
 def test_a_replica_with_better_data_takes_over_before_its_master_starts() -> None:
@@ -266,12 +271,14 @@ def test_a_replica_with_better_data_takes_over_before_its_master_starts() -> Non
     with pytest.raises(ValidationError, match=r"n1:7000 cannot load its data.*lose 305 of its 305 keys.*\[takeover\]"):
         make_plan(instance_changes, data=data)
     result = make_plan(instance_changes, data=data, allowed_repairs=["takeover"], accept=["repair-loses-data:takeover"])
-    details: Any = result.details
+    copies, takeovers, first, later = (
+        collect_arguments(result, phase) for phase in ("copy_data", "take_over", "apply", "apply_later")
+    )
     assert list_tasks("redis_cluster", result)[:4] == [COPY_DATA, APPLY, "take_over", "change_topology"]
-    assert (details["backed_up"]["n1"], details["promoted"]["n2"]) == ([7000], [7001])
-    assert (details["actions"]["n1"], details["deferred_actions"]["n1"]) == ({"7001": "start"}, {"7000": "start"})
-    assert details["preparations"]["n1"]["7000"] == ["remove_data"]
-    steps = make_plan(instance_changes, data=data, allowed_repairs=["lose_data"], accept=["repair-loses-data"]).steps
+    assert (copies["n1"]["ports"], takeovers["n2"]["ports"]) == ([7000], [7001])
+    assert (first["n1"]["actions"], later["n1"]["actions"]) == ({"7001": "start"}, {"7000": "start"})
+    assert later["n1"]["preparations"]["7000"] == ["remove_data"]
+    steps = make_plan(instance_changes, data=data, allowed_repairs=["lose_data"], accept=["repair-loses-data"]).rows
     assert ("n2:7001", "discard 305 keys, keep a copy") in [(step.node, step.action) for step in steps]
 
 
@@ -285,7 +292,7 @@ def test_a_replica_with_better_data_takes_over_before_its_master_starts() -> Non
     ],
 )
 def test_the_plan_names_the_effect_on_clients(action: str, reason: str, effect: str) -> None:
-    steps = make_plan({"action": action, "reasons": [reason], "changes": [reason]}).steps
+    steps = make_plan({"action": action, "reasons": [reason], "changes": [reason]}).rows
     assert [effect in step.clients for step in steps if step.reason == reason] == [True] * 6
 
 
@@ -335,16 +342,18 @@ def stop_by_hand(**variables: Any) -> Any:
 def test_an_instance_that_was_stopped_by_hand_counts_as_down_until_the_operator_starts_it() -> None:
     for repairs, ports in (([], [7001]), (["start_stopped"], [])):
         cluster = stop_by_hand(allowed_repairs=repairs)
-        down_ports = [node["port"] for node in cluster.values["n1"]["connection"]["nodes"] if node["is_down"]]
-        assert (cluster.configs["n2"]["left_stopped"], down_ports) == (ports, ports)
-        assert cluster.values["n1"]["goal"]["allowed_repairs"] == []
+        down_ports = [node["port"] for node in cluster.nodes["n1"].values["connection"]["nodes"] if node["is_down"]]
+        assert (cluster.nodes["n2"].config["left_stopped"], down_ports) == (ports, ports)
+        assert cluster.nodes["n1"].values["goal"]["allowed_repairs"] == []
 
 
 def test_a_master_is_not_restarted_while_its_replica_is_stopped_by_hand() -> None:
     with mock.patch.dict(globals(), render_cluster=stop_by_hand):
         assert list_refusals({**RESTART, "replicas": 0}) == {"restart-without-replica"}
-        turns = make_plan({**RESTART, "replicas": 0}, accept=["restart-without-replica"]).turns
-        assert [host["needs_failover"] for turn in turns for host in turn.hosts.values()] == [True] * 3 + [False] * 3
+        steps = make_plan({**RESTART, "replicas": 0}, accept=["restart-without-replica"]).steps
+        assert [step.arguments["is_required"] for step in steps if step.phase.key == "fail_over"] == [True] * 3 + [
+            False
+        ] * 3
         with pytest.raises(ValidationError, match=r"(?s)n2:7001 was stopped by hand.*no copy"):
             make_plan(preview={"errors": ["no copy"]}, problems=["down"])
 
@@ -384,7 +393,7 @@ def test_a_restart_without_persistence_counts_and_copies_the_keys(action: str) -
     with pytest.raises(ValidationError, match="42 keys"):
         make_plan(instance_changes, replicas=0)
     result = make_plan(instance_changes, replicas=0, accept=["restart-loses-writes"])
-    assert [step.node for step in result.steps if "42 keys" in step.action] == [f"{host}:7000" for host in HOSTS]
+    assert [step.node for step in result.rows if "42 keys" in step.action] == [f"{host}:7000" for host in HOSTS]
     if action == "restart":
         assert list_turn_tasks("redis_cluster", result)[-1][:2] == [SAVE_SNAPSHOT, RESTART_INSTANCE]
         assert SAVE_SNAPSHOT not in list_turn_tasks("redis_cluster", make_plan(instance_changes))[-1]

@@ -33,7 +33,7 @@ def test_keys_are_compared_by_name_and_not_by_count() -> None:
     holders = [make_holder("m", [1, 2, 5, 6]), make_holder("r", [1, 2, 3])]
     assert "r has 1 keys that m lacks" in plan_starts(holders, []).errors[0]
     starts = plan_starts(holders, ["lose_data"])
-    assert ([step.action for step in starts.steps], starts.backed_up) == (["discard 1 keys, keep a copy"], {"r"})
+    assert ([step.action for step in starts.rows], starts.backed_up) == (["discard 1 keys, keep a copy"], {"r"})
     assert plan_starts([holders[0], make_holder("r", [1, 2, 5])], []).errors == []
 
 
@@ -72,7 +72,7 @@ def test_a_master_that_has_lost_writes_does_not_start_before_its_replica(
 def test_a_replica_without_its_nodes_conf_does_not_count_as_absent() -> None:
     replica = make_holder("r", [1], id="", master_id="", shard_ids=[], ranges="", has_damaged_nodes_conf=True)
     starts = plan_starts([make_holder("m", [], has_lost_writes=True), replica], [])
-    assert (starts.errors, starts.steps[0].reason) == ([], "it is damaged. Its 1 keys need merge_keys or lose_data")
+    assert (starts.errors, starts.rows[0].reason) == ([], "it is damaged. Its 1 keys need merge_keys or lose_data")
 
 
 @pytest.mark.parametrize(
@@ -81,7 +81,7 @@ def test_a_replica_without_its_nodes_conf_does_not_count_as_absent() -> None:
 )
 def test_values_that_may_be_newer_are_copied(master: Any, replica: Any, backed_up: set[str]) -> None:
     starts = plan_starts([make_holder("m", [1, 2], **master), make_holder("r", [1, 2], **replica)], [])
-    assert (starts.errors, starts.backed_up, {step.node for step in starts.steps}) == ([], backed_up, backed_up)
+    assert (starts.errors, starts.backed_up, {step.node for step in starts.rows}) == ([], backed_up, backed_up)
 
 
 @pytest.mark.parametrize("error", [OSError("No space left on device"), LoadError("Out Of Memory")])
@@ -139,7 +139,7 @@ def test_a_rollback_without_the_directory_of_a_master_needs_consent_before_any_s
     (refusal,) = plan_starts(holders, []).errors
     assert "[takeover] goes back to the snapshot of its replica" in refusal
     starts = plan_starts(holders, ["takeover"])
-    assert (starts.errors, [step.action for step in starts.steps].count("promote a replica without a vote")) == ([], 1)
+    assert (starts.errors, [step.action for step in starts.rows].count("promote a replica without a vote")) == ([], 1)
 
 
 def test_advice_keeps_the_repairs_that_are_allowed_already() -> None:

@@ -10,7 +10,7 @@ from pathlib import PurePath
 import pytest
 from first_examples import SYSTEMS, make_facts, make_run
 from module_utils.uninstall.types import Footprint
-from pipeline_run import ROOT
+from pipeline_run import ROOT, collect_configs
 
 DATA_DIR = "/var/lib/steadfast-redis"
 DATE = "20270105T090015"
@@ -26,9 +26,9 @@ COPIES = sorted(
 def footprint() -> Footprint:
     run = make_run("redis_cluster", make_facts("Debian 13"))
     cluster = run.render()
-    host, config = next(iter(cluster.configs.items()))
+    host, config = next(iter(collect_configs(cluster).items()))
     variables = {key.removeprefix("redis_cluster_"): value for key, value in run._variables[host].items()}
-    return SYSTEMS["redis_cluster"].describe_footprint(variables, cluster.params[host], config)
+    return SYSTEMS["redis_cluster"].describe_footprint(variables, cluster.nodes[host].params, config)
 
 
 @pytest.mark.parametrize("path", [*COPIES, f"{DATA_DIR}/before-{DATE}/7000", f"{DATA_DIR}/7000.copy-{DATE}/dump.rdb"])

@@ -19,6 +19,7 @@ from module_utils.pipeline.types import Request
 from module_utils.systems.redis_cluster.config.acl import parse_acl
 from module_utils.systems.redis_cluster.read.instance import create_stopped_instance
 from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
+from pipeline_run import list_turns
 from redis_world import HOSTS, PORTS, UNCHANGED, make_run, make_state, make_validation
 from role_tasks import list_tasks
 
@@ -53,7 +54,7 @@ def make_cluster(
         states[host] = make_state(running=True, instances={"7000": master, "7001": replica})
         validations[host] = make_validation(instances={port: dict(UNCHANGED) for port in PORTS})
     run = dataclasses.replace(make_run(**variables), states=states, node_files=files, request=request)
-    return dataclasses.replace(run.render(), validations=validations)
+    return run.render().add_results(validation=validations)
 
 
 def plan(cluster: Any) -> Plan:
@@ -93,7 +94,7 @@ def test_refusals(asked: Request, arguments: Any, message: str) -> None:
 
 def test_a_master_without_a_successor_is_not_drained() -> None:
     cluster = make_cluster(ask("drain", "n2"))
-    cluster.validations["n1"]["preview"]["errors"] = ["no replica"]
+    cluster.nodes["n1"].validation["preview"]["errors"] = ["no replica"]
     with pytest.raises(ValidationError, match="no replica"):
         plan(cluster)
 
@@ -106,17 +107,17 @@ def test_only_the_first_run_has_tasks(verb: str, before: str, after: str) -> Non
 
 @pytest.mark.parametrize(("resource", "targets"), [("", ["n2:7000", "n2:7001"]), ("n1:7000", ["n2:7001"])])
 def test_any_instance_names_the_shard_to_move(resource: str, targets: list[str]) -> None:
-    assert make_cluster(ask("move", "n2", resource)).values["n1"]["goal"]["targets"] == targets
+    assert make_cluster(ask("move", "n2", resource)).nodes["n1"].values["goal"]["targets"] == targets
 
 
 def test_replicas_restart_first() -> None:
-    assert [turn.name[3:] for turn in plan(make_cluster(ask("restart"))).turns] == ["7001"] * 3 + ["7000"] * 3
+    assert [name[3:] for name in list_turns(plan(make_cluster(ask("restart"))))] == ["7001"] * 3 + ["7000"] * 3
 
 
 @pytest.mark.parametrize(("verb", "line"), [("restart", "+masterauth ***"), ("rotate", "-user shop on #***")])
 def test_no_other_change_is_applied(verb: str, line: str) -> None:
     cluster = make_cluster(ask(verb))
-    cluster.validations["n2"]["diffs"] = [f"--- a\n+++ a\n{line}\n"]
+    cluster.nodes["n2"].validation["diffs"] = [f"--- a\n+++ a\n{line}\n"]
     with pytest.raises(ValidationError, match="n2: another change is pending"):
         plan(cluster)
 
@@ -126,13 +127,13 @@ def test_no_other_change_is_applied(verb: str, line: str) -> None:
     [
         (ask("rotate"), {"password": NEW}, OLD, [OLD, NEW]),
         (ask("rotate"), {"rotation": [OLD, NEW]}, OLD, [OLD, NEW]),
-        (ask("rotate", phase="switch"), {"rotation": [OLD, NEW]}, NEW, [OLD, NEW]),
+        (ask("rotate", round="switch"), {"rotation": [OLD, NEW]}, NEW, [OLD, NEW]),
         (Request(), {"rotation": [OLD, NEW], "stored": [OLD, NEW, OLD]}, NEW, [OLD, NEW]),
         (ask("rotate", revoke=True), {"rotation": [OLD, NEW], "stored": [NEW] * 3}, NEW, [NEW]),
     ],
 )
 def test_a_password_is_accepted_before_it_is_used(asked: Request, arguments: Any, used: str, valid: list[str]) -> None:
-    instance = make_cluster(asked, **arguments).configs["n3"]["instances"][0]
+    instance = make_cluster(asked, **arguments).nodes["n3"].config["instances"][0]
     assert used in instance["config"]["text"]
     assert [text for text in (OLD, NEW) if parse_acl(instance["acl"]["text"]).accepts("default", text)] == valid
 
@@ -145,7 +146,7 @@ def test_a_restore_takes_exactly_the_snapshots_of_its_backup(tmp_path: Path) -> 
         plan(make_cluster(request))
     (tmp_path / "n1-7000.rdb").touch()
     result = plan(make_cluster(request, restore_replaces=True))
-    assert result.details["files"] == [f"{tmp_path}/n1-7000.rdb"]
+    assert result.steps[0].arguments["files"] == [f"{tmp_path}/n1-7000.rdb"]
     assert result.consent
 
 
@@ -161,14 +162,14 @@ def plan_restore(location: Path) -> Plan:
 
 
 def test_a_backup_gets_a_new_directory_that_a_restore_finds_only_when_it_is_complete(tmp_path: Path) -> None:
-    details: Any = plan(make_cluster(ask("backup", backup=str(tmp_path)))).details
-    draft = Path(details["draft"])
-    write_backup(draft, format=details["index"]["format"])
+    backup: Any = plan(make_cluster(ask("backup", backup=str(tmp_path)))).steps[0].arguments
+    draft = Path(backup["draft"])
+    write_backup(draft, format=backup["index"]["format"])
     with pytest.raises(ValidationError, match="no complete backup"):
         plan_restore(tmp_path)
-    directory = draft.rename(details["directory"])
+    directory = draft.rename(backup["directory"])
     assert directory.parent == tmp_path
-    assert plan_restore(tmp_path).details["files"] == [f"{directory}/n1-7000.rdb"]
+    assert plan_restore(tmp_path).steps[0].arguments["files"] == [f"{directory}/n1-7000.rdb"]
 
 
 def test_a_restore_takes_the_newest_backup_of_its_cluster_and_offers_the_others(tmp_path: Path) -> None:
@@ -177,15 +178,17 @@ def test_a_restore_takes_the_newest_backup_of_its_cluster_and_offers_the_others(
     newest = write_backup(tmp_path / "20270102T000000Z-n1", format=1)
     foreign = write_backup(tmp_path / "20270103T000000Z-x1", "x1", format=1)
     result = plan_restore(tmp_path)
-    assert result.details["files"] == [newest]
+    assert result.steps[0].arguments["files"] == [newest]
     assert f"takes {Path(newest).parent}" in result.report
-    offers = [plan_restore(Path(name)).details["files"] for name in re.findall(r"ha_backup=(\S+)", result.report)]
+    offers = [
+        plan_restore(Path(name)).steps[0].arguments["files"] for name in re.findall(r"ha_backup=(\S+)", result.report)
+    ]
     assert offers == [[foreign], [older], [of_version_3]]
 
 
 def test_a_new_cluster_is_not_given_the_backup_of_one_of_two_others(tmp_path: Path) -> None:
     only = write_backup(tmp_path / "20270101T000000Z-x1", "x1")
-    assert plan_restore(tmp_path).details["files"] == [only]
+    assert plan_restore(tmp_path).steps[0].arguments["files"] == [only]
     write_backup(tmp_path / "20270102T000000Z-y1", "y1")
     with pytest.raises(ValidationError, match="several clusters"):
         plan_restore(tmp_path)
@@ -205,19 +208,19 @@ def test_a_job_of_awx_writes_no_backup_into_its_own_directory(tmp_path: Path, mo
     with pytest.raises(ValidationError, match="AWX deletes"):
         make_cluster(ask("backup", backup=f"{tmp_path}/project/backup"))
     write_backup(tmp_path)
-    assert plan_restore(tmp_path).steps
+    assert plan_restore(tmp_path).rows
 
 
 @pytest.mark.parametrize("verb", ["move", "drain"])
 def test_the_plan_has_the_risks_of_its_failovers(verb: str) -> None:
     cluster = make_cluster(ask(verb, "n2"))
-    cluster.validations["n1"]["preview"].update(steps=["promote"], warnings=["n2 will hold 2 of 3 masters"])
+    cluster.nodes["n1"].validation["preview"].update(steps=["promote"], warnings=["n2 will hold 2 of 3 masters"])
     assert plan(cluster).warnings == ["n2 will hold 2 of 3 masters"]
 
 
 def test_a_move_exempts_all_masters_of_its_node_from_the_failback_once() -> None:
     cluster = make_cluster(ask("move", "n2", "n1:7000"))
-    assert [step.node for step in plan(cluster).steps] == ["n2:7000", "n2:7001"]
+    assert [step.node for step in plan(cluster).rows] == ["n2:7000", "n2:7001"]
     for instance in cluster.states["n2"]["instances"].values():
         instance["is_moved"] = True
     assert not list_tasks("redis_cluster", plan(cluster), "move")
@@ -226,22 +229,22 @@ def test_a_move_exempts_all_masters_of_its_node_from_the_failback_once() -> None
 def test_a_drain_without_a_successor_can_be_accepted_and_says_what_is_lost() -> None:
     request = Request(Acceptance(["no-successor"], is_extra=True), "drain", "n2")
     cluster = make_cluster(request, appendonly=False, save_points=[])
-    cluster.validations["n1"]["preview"]["errors"] = ["no replica"]
-    assert "keys are lost" in plan(cluster).steps[0].clients
+    cluster.nodes["n1"].validation["preview"]["errors"] = ["no replica"]
+    assert "keys are lost" in plan(cluster).rows[0].clients
 
 
 @pytest.mark.parametrize(("maxmemory", "rules"), [("64mb", ["target-lacks-memory"]), ("128mb", [])])
 def test_keys_have_to_fit_into_the_limit_that_the_run_sets(maxmemory: str, rules: list[str]) -> None:
     cluster = make_cluster(Request(), maxmemory=maxmemory)
     needs = [{"name": "n2:7000", "size": 100 << 20, "master": ""}]
-    cluster.validations["n1"]["preview"].update(needs=needs, limits={"n2:7000": 80 << 20})
+    cluster.nodes["n1"].validation["preview"].update(needs=needs, limits={"n2:7000": 80 << 20})
     assert [finding.rule for finding in REDIS_CLUSTER.plan_change(cluster).findings] == rules
 
 
 @pytest.mark.parametrize("is_extra", [False, True])
 def test_evictions_are_accepted_only_for_one_run(is_extra: bool) -> None:
     cluster = make_cluster(Request(Acceptance(["target-lacks-memory"], is_extra)))
-    assert cluster.values["n1"]["goal"]["check_memory"] != is_extra
+    assert cluster.nodes["n1"].values["goal"]["check_memory"] != is_extra
 
 
 def set_free_space(cluster: Any, memory_mb: int, disk_mb: int) -> None:
@@ -265,7 +268,7 @@ def set_free_space(cluster: Any, memory_mb: int, disk_mb: int) -> None:
 def test_keys_have_to_fit_into_the_machine(memory_mb: int, disk_mb: int, variables: Any, short: list[str]) -> None:
     cluster = make_cluster(Request(), **variables)
     set_free_space(cluster, memory_mb, disk_mb)
-    cluster.validations["n1"]["preview"]["growth"] = {"n2:7000": 100 << 20, "n2:7001": 100 << 20}
+    cluster.nodes["n1"].validation["preview"]["growth"] = {"n2:7000": 100 << 20, "n2:7001": 100 << 20}
     findings = REDIS_CLUSTER.plan_change(cluster).findings
     assert [finding.text.split()[1] for finding in findings if finding.refusal != "never"] == short
 
@@ -276,18 +279,18 @@ def test_a_restore_knows_the_disks_and_check_mode_says_what_it_leaves_out(tmp_pa
     set_free_space(cluster, 1, 1)
     assert "not checked" in plan(dataclasses.replace(cluster, is_check_mode=True)).warnings[0]
     assert not plan(cluster).warnings
-    assert plan(cluster).details["spaces"][0]["instances"] == ["192.0.2.2:7000", "192.0.2.2:7001"]
+    assert plan(cluster).steps[0].arguments["spaces"][0]["instances"] == ["192.0.2.2:7000", "192.0.2.2:7001"]
 
 
 def test_a_host_whose_instances_leave_is_not_new() -> None:
     """The rules do not see a new host, and would report member-unknown."""
     cluster = make_cluster(Request())
     cluster.states["n3"].update(running=False, instances={}, other_instances=cluster.states["n3"]["instances"])
-    cluster.validations["n3"]["instances"] = {}
+    cluster.nodes["n3"].validation["instances"] = {}
     assert not REDIS_CLUSTER.plan_change(cluster).new_hosts
 
 
 def test_a_backup_fetches_snapshots_and_a_rotation_saves_the_passwords_first() -> None:
     assert list_tasks("redis_cluster", plan(make_cluster(ask("backup", backup="/b"))), "backup") == ["fetch_snapshots"]
     tasks = list_tasks("redis_cluster", plan(make_cluster(ask("rotate"))), "rotate")
-    assert tasks[0] == "Save the passwords that are valid until ha_revoke"
+    assert tasks[0] == "Save the valid passwords, or delete the former password"

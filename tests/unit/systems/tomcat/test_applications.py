@@ -40,7 +40,9 @@ def declare(directory: Path, **descriptors: str) -> list[dict[str, str]]:
 def plan_restart(nodes: Nodes, host: str, acceptance: Acceptance) -> Plan:
     cluster = nodes.build_cluster()
     validations = {**cluster.validations, host: {**UNCHANGED, "instances": {"main": ["differs"]}}}
-    return decide(TOMCAT, dataclasses.replace(cluster, validations=validations, request=Request(acceptance))).plan
+    return decide(
+        TOMCAT, dataclasses.replace(cluster.add_results(validation=validations), request=Request(acceptance))
+    ).plan
 
 
 def describe_drill(nodes: Nodes) -> Profile:
@@ -50,10 +52,10 @@ def describe_drill(nodes: Nodes) -> Profile:
 def test_the_tomcat_with_the_only_copy_stops_only_with_consent(tmp_path: Path) -> None:
     nodes = Nodes(tmp_path, mod_jk_sites=[{"name": "shop", "mounts": ["/*"], "verify": False}])
     nodes.comparisons = APP1_LACKS
-    assert plan_restart(nodes, "app1", consent()).steps[0].clients == "nothing"
+    assert plan_restart(nodes, "app1", consent()).rows[0].clients == "nothing"
     with pytest.raises(ValidationError, match=r"-e ha_accept=sessions-not-copied:/shop$"):
         plan_restart(nodes, "app2", Acceptance(["sessions-not-copied:/shop"]))
-    assert "are lost" in plan_restart(nodes, "app2", consent("sessions-not-copied:/shop")).steps[0].clients
+    assert "are lost" in plan_restart(nodes, "app2", consent("sessions-not-copied:/shop")).rows[0].clients
     assert "Mount one" not in str(judge_states(TOMCAT, nodes.read_states()).not_checked)
 
 

@@ -5,7 +5,6 @@
 from __future__ import annotations
 
 import copy
-import dataclasses
 import functools
 import re
 from collections.abc import Sequence
@@ -159,7 +158,7 @@ def describe_change(changes: dict[str, Any], accept: Sequence[str] = (), **more:
         plan = model.plan(variables, accept=[*accept, "service-ends", "replication-changes", "version-has-sessions"])
     except ValidationError as error:
         return f"refused: {' '.join(error.messages)}"
-    effects = "; ".join(sorted({step.clients for step in plan.steps} - {"nothing"}))
+    effects = "; ".join(sorted({step.clients for step in plan.rows} - {"nothing"}))
     # Whatever the variable: consent is needed if, and only if, the shop ends.
     is_ending = bool(re.search(r"no answer for \S*/shop", effects))
     assert any(finding.rule == "service-ends" for finding in plan.findings) == is_ending
@@ -208,9 +207,9 @@ def test_a_template_has_the_effect_of_what_it_renders(tmp_path: Path) -> None:
 def test_a_site_that_is_disabled_is_named() -> None:
     model = copy.copy(start_model())
     model.plan(make_inventory("12"))
-    validation = {**model.cluster.validations["lb"], "apache_action": "reload", "ending_sites": ["wiki"]}
-    cluster = dataclasses.replace(model.cluster, validations={**model.cluster.validations, "lb": validation})
-    assert [step.clients for step in plan_change(cluster).steps] == ["no answer from the site wiki"]
+    validation = {**model.cluster.nodes["lb"].validation, "apache_action": "reload", "ending_sites": ["wiki"]}
+    cluster = model.cluster.add_results(validation={**model.cluster.validations, "lb": validation})
+    assert [step.clients for step in plan_change(cluster).rows] == ["no answer from the site wiki"]
 
 
 def test_effects_that_take_two_variables() -> None:

@@ -202,7 +202,7 @@ def test_the_adopted_variables_render_the_same_cluster(tmp_path: Path) -> None:
     assert (server.address, server.port, server.route, server.secret) == ("192.0.2.12", 8009, "w2", "Zq7x")
     assert server.document.root.find(".//Context[@path='']").get("docBase") == f"{tmp_path}/app2/webapps/ROOT"
     assert instance["links"]["lib/driver.jar"] == f"{tmp_path}/app2/lib/driver.jar"
-    [site] = rendered.configs["lb"]["balancer"]["steps"][0]["sites"]
+    [site] = rendered.nodes["lb"].config["balancer"]["steps"][0]["sites"]
     assert APACHE[site["path"].removeprefix("/etc/apache2/")] == site["text"]
 
 

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import dataclasses
 import zipfile
 from pathlib import Path
 from typing import Any
@@ -26,7 +25,7 @@ CLEAR = make_inventory("12", encryption_enabled=False)
 
 
 def list_keys(cluster: Any) -> list[str]:
-    tomcats = [config["tomcat"] for config in cluster.configs.values() if config["tomcat"]]
+    tomcats = [node.config["tomcat"] for node in cluster.nodes.values() if node.config["tomcat"]]
     for tomcat in tomcats:
         text = tomcat["instances"]["main"]["server_xml"]["text"]
         assert (f'encryptionKey="{tomcat["replication_key"]}"' in text) == bool(tomcat["replication_key"])
@@ -38,7 +37,7 @@ def test_each_new_cluster_gets_its_own_key_which_only_root_reads() -> None:
     first, second = list_keys(cluster)
     assert first == second != list_keys(render_cluster())[0]
     assert len(bytes.fromhex(first)) == 32
-    files = collect_files(cluster.configs["app1"]["tomcat"], "main")
+    files = collect_files(cluster.nodes["app1"].config["tomcat"], "main")
     assert (files.files[KEY_PATH].mode, files.files[KEY_PATH].content) == (0o600, format_key_file(first))
     assert first not in "".join(files.build_diffs())
 
@@ -94,7 +93,7 @@ def test_a_key_that_cannot_be_used_is_not_replaced_in_silence(content: str, erro
 def test_the_interceptor_of_a_user_takes_the_place_of_ours() -> None:
     cluster = render_cluster(interceptors=[{"class": "EncryptInterceptor", "options": {"encryptionKey": "ab" * 16}}])
     assert list_keys(cluster) == ["", ""]
-    assert cluster.configs["app1"]["tomcat"]["instances"]["main"]["server_xml"]["text"].count("EncryptInt") == 1
+    assert cluster.nodes["app1"].config["tomcat"]["instances"]["main"]["server_xml"]["text"].count("EncryptInt") == 1
 
 
 def test_a_template_without_encryption_stores_no_key_and_cannot_claim_to_encrypt(tmp_path: Path) -> None:
@@ -127,7 +126,7 @@ def test_an_upgrade_to_a_tomcat_that_encrypts_in_another_way_is_no_rolling_chang
     for host, message_format in zip(("app1", "app2"), installed):
         changes = {"instances": {"main": ["upgraded"]}, "message_formats": {"main": message_format}}
         validations[host] = {**UNCHANGED, **changes}
-    findings = TOMCAT.plan_change(dataclasses.replace(cluster, validations=validations)).findings
+    findings = TOMCAT.plan_change(cluster.add_results(validation=validations)).findings
     assert [finding.rule for finding in findings] == refusals
 
 

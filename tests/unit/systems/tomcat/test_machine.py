@@ -75,7 +75,7 @@ def test_a_directory_with_the_same_rights_on_all_hosts_passes(tmp_path: Path, na
 def test_the_role_takes_no_shared_directory_of_archives_from_other_hosts(
     tmp_path: Path, gid: int, is_refused: bool
 ) -> None:
-    config = render_cluster(application_dir=str(tmp_path), base_dir=f"{tmp_path}/base").configs["app1"]
+    config = render_cluster(application_dir=str(tmp_path), base_dir=f"{tmp_path}/base").nodes["app1"].config
     Path(config["tomcat"]["installation"]["archives"]["shop"]["path"]).touch()
     os.chown(tmp_path, 0, gid)
     assert ("the group with the id 54321" in str(validate(run_nothing, config)["errors"])) == is_refused
@@ -84,12 +84,12 @@ def test_the_role_takes_no_shared_directory_of_archives_from_other_hosts(
 @pytest.mark.parametrize(("extra", "expected"), [("", True), ("Restart=no", False), ("Restart=on-failure", False)])
 def test_a_tomcat_ends_itself_only_if_its_unit_starts_it_again(extra: str, expected: bool) -> None:
     cluster = render_cluster(unit_extra=extra)
-    assert is_started_again(cluster.configs["app1"]["tomcat"]["unit"]["text"]) == expected
+    assert is_started_again(cluster.nodes["app1"].config["tomcat"]["unit"]["text"]) == expected
     assert f"IS_STARTED_AGAIN = {str(expected).lower()};" in get_instance(cluster)["membership_files"][-1]["text"]
 
 
 def test_systemd_creates_the_lock_directory_of_apache_for_its_user(tmp_path: Path) -> None:
-    config = render_cluster(mod_jk_layout={"config_dir": str(tmp_path)}).configs["lb"]
+    config = render_cluster(mod_jk_layout={"config_dir": str(tmp_path)}).nodes["lb"].config
     config["balancer"]["tmpfiles_file"] = str(tmp_path / "tmpfiles.conf")
     validation = validate(run_nothing, config)
     assert "tmpfiles" in validation["missing"]

@@ -59,7 +59,7 @@ def test_users_are_served_rightly_after_every_action(old: Any, new: Any, done: i
             for name, worker in model.find_serving_state().items()
         )
     assert set(model.find_serving_state()) == set(list_instances(model.cluster))
-    assert model.files == model.cluster.configs["lb"]["balancer"]["steps"][0]
+    assert model.files == model.cluster.nodes["lb"].config["balancer"]["steps"][0]
     assert model.running.items() >= list_instances(model.cluster).items()
 
 
@@ -67,8 +67,8 @@ def test_users_are_served_rightly_after_every_action(old: Any, new: Any, done: i
 def test_unhealthy_tomcats_restart_first_and_do_not_block_the_change(faults: tuple[str, ...]) -> None:
     sick = {f"app{number}/main": fault for number, fault in enumerate(faults, 1) if fault}
     plan = ClusterModel(make_inventory("12"), sick).plan(make_inventory("12", java_options="-Xmx1g"))
-    assert {step.node for step in plan.steps[: len(sick)]} == set(sick)
-    assert len(plan.steps) == 2
+    assert {step.node for step in plan.rows[: len(sick)]} == set(sick)
+    assert len(plan.rows) == 2
     restarts = list_restarts(plan.turns)
     assert restarts[0]["peers"] == [] or sick.get(restarts[0]["peers"][0]["id"]) in (None, "fails")
     assert any(restart["failing"] for restart in restarts) == ("fails" in faults and "" not in faults)
@@ -118,7 +118,7 @@ def test_two_instances_of_one_host_take_turns() -> None:
     steps = (
         ClusterModel(make_inventory("1", instances=two))
         .plan(make_inventory("1", instances=two, java_options="-Xmx1g"))
-        .steps
+        .rows
     )
     assert [(step.node, step.clients) for step in steps] == [("app1/a", "nothing"), ("app1/b", "nothing")]
 
@@ -127,7 +127,7 @@ def test_the_only_tomcat_of_an_application_waits_until_another_has_it() -> None:
     both = [make_application("shop"), make_application("cart")]
     before = make_inventory("12")
     before["hosts"]["app1"]["applications"] = both
-    steps = ClusterModel(before).plan(make_inventory("12", applications=both, java_options="-Xmx1g")).steps
+    steps = ClusterModel(before).plan(make_inventory("12", applications=both, java_options="-Xmx1g")).rows
     assert [step.node for step in steps] == ["lb", "app2/main", "app1/main"]
 
 
@@ -150,7 +150,7 @@ def test_after_a_failed_restart_the_balancer_goes_back_to_the_old_secret() -> No
 def test_an_unchanged_cluster_has_no_turns_and_one_rendered_step() -> None:
     model = ClusterModel(make_inventory("12"))
     assert list_tasks("tomcat", model.plan(make_inventory("12"))) == []
-    assert len(model.cluster.configs["lb"]["balancer"]["steps"]) == 1
+    assert len(model.cluster.nodes["lb"].config["balancer"]["steps"]) == 1
 
 
 def test_a_plain_workers_file_allows_a_restart_but_no_new_secret(tmp_path: Path) -> None:
@@ -207,21 +207,21 @@ def test_each_risk_needs_its_own_consent(before: str, after: str, variables: dic
     assert list_refused(model, inventory) == names
     assert list_refused(model, inventory, names[1:]) == names[:1]
     plan = model.plan(inventory, accept=names)
-    assert any("an interruption" in step.clients for step in plan.steps)
+    assert any("an interruption" in step.clients for step in plan.rows)
     for action in model.list_actions(plan):
         # Only what restarts all at once is not drained.
         if action[0] == "stop" and "all Tomcats" in [turn.name for turn in plan.turns]:
             model.drained = list(model.balancer.workers.workers)
         model.apply_action(*action)
     assert model.running == list_instances(model.cluster)
-    assert model.files == model.cluster.configs["lb"]["balancer"]["steps"][0]
+    assert model.files == model.cluster.nodes["lb"].config["balancer"]["steps"][0]
 
 
 def test_a_restart_without_a_spare_does_not_wait_for_one_and_leaves_the_others_rolling() -> None:
     model = ClusterModel(make_inventory("12"))
     model.switched = {"app2": "stopped"}
     plan = model.plan(make_inventory("12", java_options="-Xmx1g"), accept=["restart-without-spare:app1/main"])
-    assert {step.node: "interruption" in step.clients for step in plan.steps} == {"app1/main": True, "app2/main": False}
+    assert {step.node: "interruption" in step.clients for step in plan.rows} == {"app1/main": True, "app2/main": False}
     waits = {turn.name: turn.hosts["lb"]["spare_seconds"] for turn in plan.turns if turn.kind == "drain"}
     assert waits == {"app1/main": 0, "app2/main": 120}
 
@@ -237,7 +237,7 @@ def test_no_tomcat_stops_without_consent_while_members_are_unknown(
     states["app2"]["instances"]["main"]["membership"] = None
     monkeypatch.setattr(model, "read_states", lambda _hosts: states)
     assert list_refused(model, after) == ["members-unknown:app2/main"]
-    assert any("writes" in step.clients for step in model.plan(after, accept=["members-unknown:app2/main"]).steps)
+    assert any("writes" in step.clients for step in model.plan(after, accept=["members-unknown:app2/main"]).rows)
 
 
 @pytest.mark.parametrize(
@@ -252,7 +252,7 @@ def test_no_tomcat_stops_without_consent_after_a_cut(after: Inventory, monkeypat
     monkeypatch.setattr(model, "read_states", lambda _hosts: states)
     assert list_refused(model, after, ["members-unknown"]) == ["session-writes-lost:app3/main"]
     plan = model.plan(after, accept=["session-writes-lost:app3/main"])
-    assert [step.node for step in plan.steps if "writes" in step.clients] == ["app3/main"]
+    assert [step.node for step in plan.rows if "writes" in step.clients] == ["app3/main"]
     in_inventory = dataclasses.replace(model.cluster, request=Request(Acceptance(["session-writes-lost"])))
     with pytest.raises(RefusalError):
         decide(TOMCAT, in_inventory)
@@ -270,14 +270,16 @@ def test_the_plan_names_what_the_running_tomcats_do_not_copy(
     states = model.read_states(list(after["hosts"]))
     states["app2"]["instances"]["main"].update(running)
     monkeypatch.setattr(model, "read_states", lambda _hosts: states)
-    assert [step.node for step in model.plan(after).steps if effect in step.clients] == ["app2/main"]
+    assert [step.node for step in model.plan(after).rows if effect in step.clients] == ["app2/main"]
 
 
 def test_the_plan_names_the_packages_and_the_account() -> None:
     model = ClusterModel(make_inventory("12"))
     model.plan(make_inventory("12"))
-    host = next(host for host, config in model.cluster.configs.items() if config["tomcat"])
-    model.cluster.validations[host].update(missing=["Tomcat", "group", "user"], packages=["java", "tomcat10-common"])
-    packages, account = plan_change(model.cluster).install_steps
+    host = next(host for host, node in model.cluster.nodes.items() if node.config["tomcat"])
+    model.cluster.nodes[host].validation.update(
+        missing=["Tomcat", "group", "user"], packages=["java", "tomcat10-common"]
+    )
+    packages, account = plan_change(model.cluster).install_rows
     assert "java, tomcat10-common" in packages.reason
     assert account.action == "install group tomcat, user tomcat"

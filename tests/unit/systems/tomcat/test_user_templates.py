@@ -69,7 +69,7 @@ def test_plain_files_decide_what_the_health_check_expects(tmp_path: Path) -> Non
     variables = write_templates(tmp_path)
     [warning] = list_warnings(ONE, **variables)
     assert warning.endswith("[medium: default-multicast-group]")
-    expected = render_cluster(ONE, **variables).configs["lb"]["expected"]["balancer"]
+    expected = render_cluster(ONE, **variables).nodes["lb"].config["expected"]["balancer"]
     assert expected["workers"] == {"first": {"instance": "app1/main", "activation": "active", "is_direct": False}}
     assert [(page["path"], page["port"], page["members"]) for page in expected["pages"]] == [
         ("/shop/", 8000, ["first"]),
@@ -185,7 +185,7 @@ def test_a_diff_shows_no_secret_of_a_plain_file(tmp_path: Path) -> None:
     config = render_cluster(
         ONE, **write_templates(tmp_path, 'secret="sesame"', "secret =\n'sesame' keystorePass = 'simsalabim'")
     )
-    diffs = "".join(files.collect_files(config.configs["app1"]["tomcat"], "main").build_diffs(["sesame"]))
+    diffs = "".join(files.collect_files(config.nodes["app1"].config["tomcat"], "main").build_diffs(["sesame"]))
     assert "jvmRoute" in diffs
     assert not re.search("sesame|simsalabim", diffs)
     workers = FileSet({str(tmp_path / "workers"): File("word = sesame\nworker.a.secret = simsalabim\n")}, "")

@@ -59,7 +59,7 @@ def read_both_sides(key: str, variables: dict[str, Any]) -> set[str]:
     cluster = render_cluster(**variables)
     root = ElementTree.fromstring(get_instance(cluster)["server_xml"]["text"])
     name = {"secret": "secret", "route": "jvmRoute", "max_packet_size": "packetSize"}[key]
-    instances = cluster.configs["lb"]["balancer"]["instances"]
+    instances = cluster.nodes["lb"].config["balancer"]["instances"]
     theirs = {
         directives[key] for worker, directives in get_workers(cluster).items() if instances.get(worker) == "app1/main"
     }
@@ -179,7 +179,7 @@ def test_ajp_as_before_ghostcat_is_given_only_if_it_is_accepted() -> None:
 
 def test_a_new_cluster_gets_a_secret_of_48_digits() -> None:
     cluster = render_cluster(node_files={host: {SECRET_FILE: b""} for host in ("app1", "app2", "lb")})
-    assert re.fullmatch("[0-9a-f]{48}", cluster.values["app1"]["secret"])
+    assert re.fullmatch("[0-9a-f]{48}", cluster.nodes["app1"].values["secret"])
 
 
 @pytest.mark.parametrize(
@@ -237,11 +237,11 @@ def test_el_gets_its_own_layout() -> None:
     source = {"url": "http://192.0.2.9/a.tar.gz", "checksum": "sha256:abc"}
     variables = {"tomcat_archive": source, "mod_jk_source": source, "mod_jk_modules": ["ssl"]}
     cluster = judge_files(first_examples.make_run("tomcat", first_examples.make_facts("Rocky 9"), **variables))[0]
-    balancer = cluster.configs["lb1"]["balancer"]
+    balancer = cluster.nodes["lb1"].config["balancer"]
     assert {"httpd-devel", "mod_ssl"} <= set(balancer["packages"])
     assert balancer["steps"][0]["load"]["path"] == "/etc/httpd/conf.modules.d/90-steadfast-jk.conf"
     assert "/usr/lib64/httpd/modules/mod_jk-abc.so" in balancer["steps"][0]["load"]["text"]
-    assert cluster.configs["app1"]["tomcat"]["installation"]["home"] == "/opt/steadfast-tomcat/a-abc"
+    assert cluster.nodes["app1"].config["tomcat"]["installation"]["home"] == "/opt/steadfast-tomcat/a-abc"
 
 
 def test_the_prefix_of_the_sites_is_no_pattern() -> None:
@@ -278,7 +278,7 @@ def test_all_of_the_archives_context_is_kept_but_what_the_inventory_says(tmp_pat
         ajp_secret="sesame",
         environment={"A": "sesame"},
     )
-    config = cluster.configs["app1"]["tomcat"]
+    config = cluster.nodes["app1"].config["tomcat"]
     config["installation"]["archives"]["shop"]["deployed"] = path
     file_set = files.collect_files(config, "main")
     root = ElementTree.fromstring(file_set.files[get_instance(cluster)["contexts"]["shop"]["path"]].content)
@@ -303,9 +303,9 @@ def test_an_archive_for_tomcat_9_needs_it_or_a_conversion(tmp_path: Path, conten
     render_cluster(accept=["not-distributable"], applications=[shop], version=9)
     assert (
         "tomcat-jakartaee-migration"
-        in render_cluster(accept=["not-distributable"], applications=[{**shop, "convert": True}]).configs["app1"][
-            "tomcat"
-        ]["installation"]["packages"]
+        in render_cluster(accept=["not-distributable"], applications=[{**shop, "convert": True}])
+        .nodes["app1"]
+        .config["tomcat"]["installation"]["packages"]
     )
     archive(tmp_path, {**contents, "WEB-INF/classes/a/B.class": "jakarta/servlet/Servlet"})
     render_cluster(accept=["not-distributable"], applications=[shop])

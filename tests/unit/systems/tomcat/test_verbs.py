@@ -27,7 +27,7 @@ def play(model: ClusterModel, inventory: Inventory, request: Request, idle: str 
         model.apply_action(*action)
         model.check()
         assert idle not in model.find_serving_state()
-    model.drained_hosts = model.cluster.values["lb"]["drained"]
+    model.drained_hosts = model.cluster.nodes["lb"].values["drained"]
     return plan
 
 
@@ -43,7 +43,7 @@ def test_a_drained_host_gets_no_users_until_undrain() -> None:
     assert not list_tasks("tomcat", model.plan(THREE))
     assert not list_tasks("tomcat", model.plan(THREE, Request(verb="drain", node="app2")), "drain")
     restart = play(model, THREE, Request(verb="restart"), idle="app2/main")
-    assert [step.node for step in restart.steps] == ["app2/main", "app1/main", "app3/main", "lb"]
+    assert [step.node for step in restart.rows] == ["app2/main", "app1/main", "app3/main", "lb"]
     play(model, THREE, Request(verb="undrain", node="app2"))
     assert "app2/main" in model.find_serving_state()
     assert not list_tasks("tomcat", model.plan(THREE, Request(verb="undrain", node="app2")), "undrain")

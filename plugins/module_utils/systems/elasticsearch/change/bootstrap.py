@@ -21,11 +21,11 @@ def find_wiped_host(cluster: ElasticsearchCluster, consent: str) -> str:
     if not match:
         return ""
     host, node_id = match.groups()
-    if host not in cluster.states:
+    if host not in cluster.nodes:
         raise ValidationError(f"elasticsearch_wipe_data: this run has no member {suggest(host, cluster.states)}")
     others = [state["cluster_uuid"] for other, state in cluster.states.items() if other != host and state["master"]]
-    identity = cluster.validations[host]["identity"]
-    wiped_state = cluster.states[host]
+    identity = cluster.nodes[host].validation["identity"]
+    wiped_state = cluster.nodes[host].state
     # the copy of a cluster's only voter elects itself, with the same UUID
     is_seen = any(wiped_state["name"] in state["members"] for other, state in cluster.states.items() if other != host)
     if not identity or (is_seen and wiped_state["cluster_uuid"] == max(others, key=others.count, default=None)):
@@ -46,10 +46,14 @@ def find_wiped_host(cluster: ElasticsearchCluster, consent: str) -> str:
 def is_new_cluster(cluster: ElasticsearchCluster, wipe: str, voters: Mapping[str, str]) -> bool:
     """Return whether a cluster has to be formed. ``voters``: host -> node name. Raises ValidationError."""
     states = {host: state for host, state in cluster.states.items() if host != wipe}
-    data = {host: cluster.validations[host]["identity"] for host in states if cluster.validations[host]["identity"]}
+    data = {
+        host: cluster.nodes[host].validation["identity"]
+        for host in states
+        if cluster.nodes[host].validation["identity"]
+    }
     exists = any(state["master"] for state in states.values()) or any(item["accepted"] for item in data.values())
     errors = _check_one_cluster(states, data) + ([] if exists else _check_no_earlier_cluster(states))
-    missing = [host for host in voters if host not in cluster.states]
+    missing = [host for host in voters if host not in cluster.nodes]
     if missing and not exists:
         errors.append(f"{', '.join(missing)}: absent. A new cluster needs all its master-eligible nodes")
     if errors:

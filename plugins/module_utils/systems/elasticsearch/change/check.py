@@ -33,7 +33,7 @@ _TRANSPORT_KEYS = ("xpack.security.transport.ssl.key", "xpack.security.transport
 def list_members(cluster: ElasticsearchCluster) -> list[ClusterNode]:
     """Return all members as their rendered files describe them, and absent ones as the inventory does."""
     members = {member["host"]: member for member in next(iter(cluster.values.values()))["absent_members"]}
-    members.update({host: describe_node(host, config["planned"]) for host, config in cluster.configs.items()})
+    members.update({host: describe_node(host, node.config["planned"]) for host, node in cluster.nodes.items()})
     return [members[host] for host in cluster.members]
 
 
@@ -41,14 +41,14 @@ def check_configs(cluster: ElasticsearchCluster) -> list[str]:
     """Raise ValidationError if the role cannot run a node with its files. Return warnings."""
     errors = {
         host: [
-            *check_node(config),
-            *check_unit(config),
-            *check_firewall(config, cluster.params[host]["open_ports"]),
-            *check_upgrade(config, cluster.states[host]),
-            *check_objects(config, cluster.states[host]),
-            *check_foreign(cluster.params[host], cluster.states[host]),
+            *check_node(node.config),
+            *check_unit(node.config),
+            *check_firewall(node.config, node.params["open_ports"]),
+            *check_upgrade(node.config, node.state),
+            *check_objects(node.config, node.state),
+            *check_foreign(node.params, node.state),
         ]
-        for host, config in cluster.configs.items()
+        for host, node in cluster.nodes.items()
     }
     raise_errors(group_by_message(errors) + check_majority(list_members(cluster), cluster.shared_params["leaving"]))
     return check_policies(cluster.shared_params["objects"])

@@ -42,9 +42,10 @@ _OBJECT_EFFECTS = {
 
 def list_node_effects(cluster: ElasticsearchCluster, host: str) -> list[str]:
     """Return what is different for clients after the restart of a node."""
-    state = cluster.states[host]
-    config = cluster.configs[host]
-    validation = cluster.validations[host]
+    node = cluster.nodes[host]
+    state = node.state
+    config = node.config
+    validation = node.validation
     effects = list_client_changes(state["settings"], config["settings"])
     major = config["version"].partition(".")[0]
     if state["version"].partition(".")[0] not in ("", major):

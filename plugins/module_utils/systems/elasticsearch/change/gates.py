@@ -66,8 +66,9 @@ def check_blocked_replicas(view: NodeView, names: Sequence[str]) -> Iterator[Fin
 
 def check_split(cluster: ElasticsearchCluster) -> Iterator[Finding]:
     """Yield the changes after which a node could not join the others."""
-    for host, state in cluster.states.items():
-        config = cluster.configs[host]
+    for host, node in cluster.nodes.items():
+        state = node.state
+        config = node.config
         present = state["settings"]
         port = str(get_transport_port(config["settings"]))
         pairs = {
@@ -80,7 +81,7 @@ def check_split(cluster: ElasticsearchCluster) -> Iterator[Finding]:
                 text = f"{name} changes from {old} to {new}. A changed node could not join the others"
                 remedy = f"Keep the value. {_OR_AT_ONCE}"
                 yield SPLIT.refuse(host, text, remedy, subject=name, location=locate_setting(config, name))
-        if cluster.validations[host]["has_other_ca"] and state["master"]:
+        if node.validation["has_other_ca"] and state["master"]:
             place = state["secrets"]["path"] if state["secrets"]["is_ca_used"] else "elasticsearch_ca_dir"
             remedy = f"Keep or bring back its CA. {_OR_AT_ONCE}"
             yield SPLIT.refuse(host, f"{place}: it trusts another CA", remedy, subject="ca")
@@ -88,17 +89,18 @@ def check_split(cluster: ElasticsearchCluster) -> Iterator[Finding]:
 
 def check_stops(cluster: ElasticsearchCluster, view: NodeView, changing: Sequence[str]) -> Iterator[Finding]:
     """Yield what may interrupt clients, and what the checks between restarts cannot see."""
-    if view["is_waiting_for_nodes"] and any(cluster.states[host]["master"] for host in changing):
+    if view["is_waiting_for_nodes"] and any(cluster.nodes[host].state["master"] for host in changing):
         yield NO_SAFE_STOP.refuse("", WAITS_FOR_NODES, f"Start them. {_OR_AT_ONCE}", subject="recovery")
     # without a master, nodes cannot read their users: then those that are down have to start first
     is_all_up = all(state["running"] for state in cluster.states.values())
-    for host, state in cluster.states.items():
+    for host, node in cluster.nodes.items():
+        state = node.state
         if not view["master"] and state["error"] and state["is_listening"] and (is_all_up or host in changing):
             text = f"it runs, but its HTTP API cannot be read: {check_joined(state)[0]}"
             remedy = _ROTATION_ADVICE if state["is_login_refused"] else f"Read its log. {_OR_AT_ONCE}"
             yield NO_SAFE_STOP.refuse(host, text, remedy, subject=host)
         port = get_http_port(state["settings"])
-        open_ports = cluster.params[host]["open_ports"]
+        open_ports = node.params["open_ports"]
         if state["master"] and host in changing and open_ports is not None and not is_port_open(port, open_ports):
             text = f"the firewall would close port {port} while it still serves there"
             remedy = f"For this run, name the old and the new port in elasticsearch_firewall_openings. {_OR_AT_ONCE}"

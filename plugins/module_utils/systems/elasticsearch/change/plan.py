@@ -38,7 +38,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     staying = [host for host in states if host not in params["leaving"]]
     eligible = [host for host, member in members.items() if is_master_eligible(member)]
     voters = {host: members[host]["name"] for host in eligible if host not in params["leaving"]}
-    wiped = bootstrap.find_wiped_host(cluster, max(entry["wipe_data"] for entry in cluster.params.values()))
+    wiped = bootstrap.find_wiped_host(cluster, max(node.params["wipe_data"] for node in cluster.nodes.values()))
     is_new = bootstrap.is_new_cluster(cluster, wiped, voters)
     joined = [host for host in states if states[host]["master"] and host != wiped]
     view: NodeView = {**NO_VIEW, "running": False}
@@ -156,8 +156,8 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         expected={host: {"absent": [*params["absent_members"], *stopped]} for host in states if stopped},
         local_files=[
             source["file"]
-            for entry in cluster.validations.values()
-            for source in entry["downloads"]
+            for node in cluster.nodes.values()
+            for source in node.validation["downloads"]
             if "file" in source
         ],
         findings=findings,
@@ -176,16 +176,17 @@ def _format_arguments(cluster: ElasticsearchCluster, initial_masters: Sequence[s
         return f"-Ecluster.initial_master_nodes={','.join(initial_masters)}"
     name = "discovery.seed_hosts"
     old = {seed for state in cluster.states.values() for seed in to_list(state["settings"].get(name))}
-    new = {seed for config in cluster.configs.values() for seed in to_list(config["settings"].get(name))}
+    new = {seed for node in cluster.nodes.values() for seed in to_list(node.config["settings"].get(name))}
     return f"-E{name}={','.join(sorted(old | new))}" if old - new else ""
 
 
 def _describe_preparation(cluster: ElasticsearchCluster, host: str) -> Step:
     """Return the row of the plan for the installation on a host. A running node loads a new certificate at once."""
-    lost_names = cluster.values[host]["lost_names"]
+    node = cluster.nodes[host]
+    lost_names = node.values["lost_names"]
     clients = f"its certificate is no longer valid for {', '.join(lost_names)}" if lost_names else "nothing"
     # Not shortened: no other row names the packages and the account.
-    return Step(host, "prepare", "; ".join(cluster.validations[host]["install"]), clients)
+    return Step(host, "prepare", "; ".join(node.validation["install"]), clients)
 
 
 def describe_restart_effect(view: NodeView, name: str) -> str:
@@ -205,13 +206,13 @@ def _check_losses(
     members = list_members(cluster)
     votes = [item for item in members if is_master_eligible(item) and names[item["host"]] in view["voting"]]
     for member in members:
-        if member["host"] not in cluster.states:
+        if member["host"] not in cluster.nodes:
             continue
         host = member["host"]
         name = names[member["host"]]
-        params = cluster.params[host]
-        state = cluster.states[host]
-        validation = cluster.validations[host]
+        params = cluster.nodes[host].params
+        state = cluster.nodes[host].state
+        validation = cluster.nodes[host].validation
         advice = f"With its old roles, remove {host} by elasticsearch_leaving. Then add it with the new ones"
         is_demoted = name in view["eligible"] and name in view["voting"] and not is_master_eligible(member)
         if is_demoted and 2 * len(votes) <= len(view["voting"]):
@@ -245,19 +246,19 @@ def _check_losses(
 
 
 def _list_warnings(cluster: ElasticsearchCluster, staying: Sequence[str]) -> list[str]:
-    versions = sorted({cluster.params[host]["version"] for host in staying})
+    versions = sorted({cluster.nodes[host].params["version"] for host in staying})
     warnings = []
     if len(versions) > 1:
         warnings.append(f"elasticsearch_version: the cluster will be a mix of {', '.join(versions)}")
-    is_undecided = any(cluster.params[host]["security_enabled"] is None for host in staying)
-    is_open = not all(is_secured(cluster.configs[host]) for host in staying)
-    has_own_template = any(cluster.configs[host]["yml"]["template"] != CONFIG.name for host in staying)
+    is_undecided = any(cluster.nodes[host].params["security_enabled"] is None for host in staying)
+    is_open = not all(is_secured(cluster.nodes[host].config) for host in staying)
+    has_own_template = any(cluster.nodes[host].config["yml"]["template"] != CONFIG.name for host in staying)
     if is_undecided and is_open:
         warnings.append(OPEN_WARNING + (_OWN_TEMPLATE_ADVICE if has_own_template else ""))
     return warnings + [
         f"{host} has been in a cluster, but starts without data. Check that its data disk is mounted"
         for host in staying
-        if cluster.states[host]["joined"] and not cluster.validations[host]["identity"]
+        if cluster.nodes[host].state["joined"] and not cluster.nodes[host].validation["identity"]
     ]
 
 
@@ -266,7 +267,9 @@ def _list_untested_templates(cluster: ElasticsearchCluster, starting: Sequence[s
 
     A test node starts only beside a node that runs, and the role knows few of the server's settings.
     """
-    files = {host: cluster.configs[host]["yml"] for host in starting if cluster.validations[host]["is_different"]}
+    files = {
+        host: cluster.nodes[host].config["yml"] for host in starting if cluster.nodes[host].validation["is_different"]
+    }
     message = "not checked: the node does not run, so its start is the first test of these settings"
     return group_by_message(
         {
@@ -289,9 +292,9 @@ def _check_first_password(cluster: ElasticsearchCluster, is_new: bool) -> list[s
     )
     hosts = [
         host
-        for host, config in cluster.configs.items()
-        if is_secured(config) and config["user"] == FIRST_USER and (is_new or not had_users)
-        if config["keystore"].get(BOOTSTRAP_PASSWORD, "") != config["password"]
+        for host, node in cluster.nodes.items()
+        if is_secured(node.config) and node.config["user"] == FIRST_USER and (is_new or not had_users)
+        if node.config["keystore"].get(BOOTSTRAP_PASSWORD, "") != node.config["password"]
     ]
     return [f"{', '.join(hosts)}: {message}"] if hosts else []
 

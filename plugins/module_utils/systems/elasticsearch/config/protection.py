@@ -61,7 +61,7 @@ def find_source(cluster: ElasticsearchCluster) -> str:
     """Return the host whose secrets count: the newest ones in the largest running cluster, or else beside data."""
 
     def rank(host: str) -> tuple[bool, int, bool, int, bool]:
-        state = cluster.states[host]
+        state = cluster.nodes[host].state
         serial = state["secrets"]["serial"]
         is_staying = host not in cluster.shared_params["leaving"]
         return bool(serial), len(state["members"]), bool(state["data"]), serial, is_staying

@@ -47,12 +47,12 @@ class _Shared(NamedTuple):
 def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
     """Return the values of each host. Raises ValidationError."""
     if not cluster.request.verb:
-        raise_errors(group_by_message({host: check_installation(params) for host, params in cluster.params.items()}))
+        raise_errors(group_by_message({host: check_installation(node.params) for host, node in cluster.nodes.items()}))
     members = [
-        _describe_present_member(cluster, host) if host in cluster.params else _describe_absent_member(cluster, host)
+        _describe_present_member(cluster, host) if host in cluster.nodes else _describe_absent_member(cluster, host)
         for host in cluster.members
     ]
-    absent = [member for member in members if member["host"] not in cluster.params]
+    absent = [member for member in members if member["host"] not in cluster.nodes]
     source = protection.find_source(cluster)
     uids = choose_uids({host: state["accounts"] for host, state in cluster.states.items()})
     shared = _Shared(
@@ -64,7 +64,7 @@ def compute_values(cluster: ElasticsearchCluster) -> dict[str, Values]:
     )
     values = {}
     errors = {}
-    for host in cluster.params:
+    for host in cluster.nodes:
         try:
             values[host] = _compute_host_values(cluster, host, shared)
         except ValidationError as error:
@@ -81,7 +81,7 @@ def _choose_roles(cluster: ElasticsearchCluster, host: str) -> Optional[list[str
 
     Without the variable, a node keeps its roles. A new one brings no other roles into a cluster that runs.
     """
-    if (roles := cluster.params[host]["node_roles"]) is not None:
+    if (roles := cluster.nodes[host].params["node_roles"]) is not None:
         return roles
     existing = {
         name: state["settings"]
@@ -103,8 +103,9 @@ def list_roles(cluster: ElasticsearchCluster, host: str) -> list[str]:
 
 def _describe_present_member(cluster: ElasticsearchCluster, host: str) -> ClusterNode:
     """Return name, roles, transport address and zone of a member that is in this run."""
-    params = cluster.params[host]
-    address = resolve_address(host, "transport_address", params["transport_address"], cluster.states[host])
+    node = cluster.nodes[host]
+    params = node.params
+    address = resolve_address(host, "transport_address", params["transport_address"], node.state)
     return {
         "host": host,
         "name": params["node_name"],
@@ -135,8 +136,9 @@ def _describe_absent_member(cluster: ElasticsearchCluster, host: str) -> Cluster
 
 def _compute_host_values(cluster: ElasticsearchCluster, host: str, shared: _Shared) -> Values:
     """Return the addresses, seed hosts, heap and certificates of one host. Raises ValidationError."""
-    params = cluster.params[host]
-    state = cluster.states[host]
+    node = cluster.nodes[host]
+    params = node.params
+    state = node.state
     members = shared.members
     ca_dir = params["ca_dir"]
     memory = state["memory"]
@@ -152,7 +154,7 @@ def _compute_host_values(cluster: ElasticsearchCluster, host: str, shared: _Shar
     files = {"ca.crt": "ca.crt", "node.key": f"{host}.key", "node.crt": f"{host}.crt"} if ca_dir else {}
     raise_errors(check_readable("elasticsearch_ca_dir", [f"{ca_dir}/{file}" for file in files.values()]))
     renewal = certificate.list_renewal_reasons(ca_dir, host, names) if ca_dir else []
-    generation = protection.plan_generation(params, shared.reference, shared.source, cluster.states[shared.source])
+    generation = protection.plan_generation(params, shared.reference, shared.source, cluster.nodes[shared.source].state)
     machines = [member["transport"].rpartition(":")[0] for member in members if is_data_node(member)]
     return {
         "config": {
@@ -203,12 +205,12 @@ def _lacks_gitignore(directory: str) -> bool:
 def _check_shared_variables(cluster: ElasticsearchCluster) -> list[str]:
     first = cluster.shared_params
     errors = []
-    for host, params in cluster.params.items():
-        keys = [key for key in SHARED_VARIABLES if params.get(key) != first.get(key)]
+    for host, node in cluster.nodes.items():
+        keys = [key for key in SHARED_VARIABLES if node.params.get(key) != first.get(key)]
         keys += [
             variable
             for variable, kind in VARIABLES.items()
-            if [entry for entry in params["objects"] if entry["kind"] == kind]
+            if [entry for entry in node.params["objects"] if entry["kind"] == kind]
             != [entry for entry in first["objects"] if entry["kind"] == kind]
         ]
         errors += [
@@ -224,11 +226,11 @@ def _check_local_files(cluster: ElasticsearchCluster) -> list[str]:
     The step plan searches for a relative path. The node checks every file again.
     """
     sources = [
-        params["source"]
-        for params in cluster.params.values()
-        if params["install"] != "repository" and not params["home"]
+        node.params["source"]
+        for node in cluster.nodes.values()
+        if node.params["install"] != "repository" and not node.params["home"]
     ]
-    sources += [plugin for params in cluster.params.values() for plugin in params["plugins"]]
+    sources += [plugin for node in cluster.nodes.values() for plugin in node.params["plugins"]]
     files = {(source["file"], source["checksum"]) for source in sources if os.path.isabs(source.get("file", ""))}
     unreadable = check_readable("elasticsearch_source or elasticsearch_plugins", sorted(dict(files)))
     return unreadable or [error for path, checksum in sorted(files) for error in check_checksum(path, checksum, path)]

@@ -138,7 +138,7 @@ def _locate_backup(cluster: ElasticsearchCluster) -> _Location:
     """Raises ValidationError unless ``ha_backup`` leads to a repository that the server can read."""
     master = find_master(cluster)
     location = cluster.request.backup
-    contents = cluster.states[master]["contents"]
+    contents = cluster.nodes[master].state["contents"]
     if not (contents and contents["snapshots"]):
         raise ValidationError(
             "the cluster has no snapshot repository. Declare one in elasticsearch_snapshot_repositories, and run "

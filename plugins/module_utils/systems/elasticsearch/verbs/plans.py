@@ -44,10 +44,10 @@ def plan_drain(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan that takes shards and vote from a node. Raises ValidationError if the cluster needs them."""
     master = find_master(cluster)
     host = cluster.request.node
-    view = cluster.states[master]
+    view = cluster.nodes[master].state
     name = _get_member_name(cluster, master)
     others = [other for other in view["members"] if other != name and other not in list_excluded(view)]
-    roles = {cluster.states[other]["name"]: list_roles(cluster, other) for other in cluster.params}
+    roles = {node.state["name"]: list_roles(cluster, other) for other, node in cluster.nodes.items()}
     is_voter = name in view["eligible"]
     errors = check_connections(cluster.states)
     advice = "Start or undrain another node first"
@@ -74,9 +74,9 @@ def plan_drain(cluster: ElasticsearchCluster) -> Plan:
 
 def plan_undrain(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan that lets a node take shards and vote again. Raises ValidationError."""
-    view = cluster.states[find_master(cluster)]
+    view = cluster.nodes[find_master(cluster)].state
     host = cluster.request.node
-    name = cluster.states[host]["name"] or cluster.params[host]["node_name"]
+    name = cluster.nodes[host].state["name"] or cluster.nodes[host].params["node_name"]
     steps = [Step(host, "let it take shards, and vote", "undrain")] if name in list_excluded(view) else []
     voters = [name] if name in view["excluded_voters"] else []
     return _plan_node_state(cluster, "undrained", [name], voters, steps, outcome=f"{host} is not drained.")
@@ -86,7 +86,7 @@ def plan_move(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan that makes a node the elected master. Raises ValidationError."""
     master = find_master(cluster)
     host = cluster.request.node
-    view = cluster.states[master]
+    view = cluster.nodes[master].state
     name = _get_member_name(cluster, master)
     errors = check_connections(cluster.states)
     outcome = f"{host} is the elected master."
@@ -111,7 +111,7 @@ def plan_restart(cluster: ElasticsearchCluster) -> Plan:
     view = states[master]
     leaving = cluster.shared_params["leaving"]
     chosen = [host for host in states if cluster.request.node in ("", host) and host not in leaving]
-    names = {host: states[host]["name"] or cluster.params[host]["node_name"] for host in chosen}
+    names = {host: states[host]["name"] or cluster.nodes[host].params["node_name"] for host in chosen}
     hosts = [host for host in chosen if not states[host]["manual_stop"] and states[host]["version"]]
     hosts.sort(key=lambda host: (names[host] in view["members"], names[host] in view["eligible"], host == master))
     size = len(set(cluster.members) - set(leaving))
@@ -146,9 +146,9 @@ def plan_restart(cluster: ElasticsearchCluster) -> Plan:
 def _get_member_name(cluster: ElasticsearchCluster, master: str) -> str:
     """Return the node name of ``ha_node``. Raises ValidationError unless it is in the cluster."""
     host = cluster.request.node
-    if cluster.states[host]["name"] not in cluster.states[master]["members"]:
+    if cluster.nodes[host].state["name"] not in cluster.nodes[master].state["members"]:
         raise ValidationError(f"ha_node: {host} is not in the cluster. steadfast.ha.elasticsearch_verify says why")
-    return cluster.states[host]["name"]
+    return cluster.nodes[host].state["name"]
 
 
 def _expect_stopped(cluster: ElasticsearchCluster) -> dict[str, dict[str, list[str]]]:

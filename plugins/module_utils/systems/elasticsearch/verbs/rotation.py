@@ -29,7 +29,7 @@ def plan_rotate(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan for the secrets in ``ha_secrets``. Raises ValidationError."""
     master = find_master(cluster)
     params = cluster.shared_params
-    config = cluster.configs[master]
+    config = cluster.nodes[master].config
     request = cluster.request
     http_certificate = config["settings"].get("xpack.security.http.ssl.certificate")
     is_generated = config["generation"]["has_ca"]
@@ -70,7 +70,7 @@ def plan_rotate(cluster: ElasticsearchCluster) -> Plan:
 
 def _check_generated(cluster: ElasticsearchCluster) -> None:
     """Raise ValidationError unless the nodes have the secrets that the inventory leaves to them."""
-    if not all(config["generation"]["revision"] for config in cluster.configs.values()):
+    if not all(node.config["generation"]["revision"] for node in cluster.nodes.values()):
         raise ValidationError("the nodes have no generated secrets yet. Run steadfast.ha.elasticsearch first")
 
 
@@ -83,8 +83,8 @@ def _check_own_ca(cluster: ElasticsearchCluster, hosts: list[str]) -> None:
         )
     errors: dict[str, list[str]] = {host: [] for host in hosts}
     for host in hosts:
-        values = cluster.values[host]
-        if set(values["cas"][:1]).isdisjoint(cluster.states[host]["trusted_cas"]):
+        values = cluster.nodes[host].values
+        if set(values["cas"][:1]).isdisjoint(cluster.nodes[host].state["trusted_cas"]):
             errors[host].append("does not trust the CA in elasticsearch_ca_dir. Bring back the directory of its CA")
         if values["lost_names"]:
             errors[host].append("the inventory has other names for its certificate. Run steadfast.ha.elasticsearch")
@@ -115,12 +115,12 @@ def _choose_ca_stages(
 
 def _find_next_ca(cluster: ElasticsearchCluster, hosts: list[str]) -> tuple[bool, bool]:
     """Return whether a rotation has added a CA, and whether all nodes trust what they should by now."""
-    generation = cluster.configs[hosts[0]]["generation"]
+    generation = cluster.nodes[hosts[0]].config["generation"]
     if generation["has_ca"]:
-        has_next = cluster.states[generation["source"]]["secrets"]["ca_count"] > 1
-        return has_next, not any(cluster.validations[host]["needs_secrets"] for host in hosts)
-    values = cluster.values[hosts[0]]
-    trusted = [cluster.states[host]["trusted_cas"] for host in hosts]
+        has_next = cluster.nodes[generation["source"]].state["secrets"]["ca_count"] > 1
+        return has_next, not any(cluster.nodes[host].validation["needs_secrets"] for host in hosts)
+    values = cluster.nodes[hosts[0]].values
+    trusted = [cluster.nodes[host].state["trusted_cas"] for host in hosts]
     if values["next_ca"]:
         return True, all(values["next_ca"] in cas for cas in trusted)
     return False, all(cas == values["cas"] for cas in trusted)
@@ -129,7 +129,7 @@ def _find_next_ca(cluster: ElasticsearchCluster, hosts: list[str]) -> tuple[bool
 def _plan_generated_password(cluster: ElasticsearchCluster, hosts: list[str]) -> Plan:
     _check_generated(cluster)
     user = cluster.shared_params["user"]
-    path = cluster.states[hosts[0]]["secrets"]["path"]
+    path = cluster.nodes[hosts[0]].state["secrets"]["path"]
     return Plan(
         steps=[
             Step(", ".join(hosts), f"write a new password into {path} and the keystore", "rotation"),
@@ -143,8 +143,8 @@ def _plan_generated_password(cluster: ElasticsearchCluster, hosts: list[str]) ->
 
 def _plan_password(cluster: ElasticsearchCluster, master: str, hosts: list[str]) -> Plan:
     user = cluster.shared_params["user"]
-    is_pending = cluster.states[master]["has_former_password"]
-    stale = [host for host in hosts if f"keystore: {BOOTSTRAP_PASSWORD}" in cluster.validations[host]["reasons"]]
+    is_pending = cluster.nodes[master].state["has_former_password"]
+    stale = [host for host in hosts if f"keystore: {BOOTSTRAP_PASSWORD}" in cluster.nodes[host].validation["reasons"]]
     steps = [Step("cluster", f"set the password of {user}", "rotation", "the former password stops working at once")]
     steps = steps if is_pending else []
     steps += [Step(host, f"write {BOOTSTRAP_PASSWORD} into the keystore", "rotation") for host in stale]

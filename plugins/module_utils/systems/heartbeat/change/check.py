@@ -14,10 +14,10 @@ from ..types import Files, HeartbeatCluster
 def check_configs(cluster: HeartbeatCluster) -> list[str]:
     """Raise ValidationError if the firewall of the role would not open the port of a link. It has no warnings."""
     errors = {}
-    for host, validation in cluster.validations.items():
-        open_ports = cluster.params[host]["open_ports"]
-        if validation["files"] and cluster.configs[host]["rendered"] and open_ports is not None:
-            errors[host] = list(_check_firewall(validation["files"], open_ports))
+    for host, node in cluster.nodes.items():
+        open_ports = node.params["open_ports"]
+        if node.validation["files"] and node.config["rendered"] and open_ports is not None:
+            errors[host] = list(_check_firewall(node.validation["files"], open_ports))
     raise_errors(group_by_message(errors))
     return []
 

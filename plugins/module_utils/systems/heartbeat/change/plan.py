@@ -100,9 +100,9 @@ def _describe_disabled(units: list[str]) -> str:
 def _check_foreign_files(cluster: HeartbeatCluster) -> list[str]:
     return group_by_message(
         {
-            host: [describe_foreign_files(validation["foreign_files"])]
-            for host, validation in cluster.validations.items()
-            if validation["foreign_files"] and not cluster.params[host]["replace_config"]
+            host: [describe_foreign_files(node.validation["foreign_files"])]
+            for host, node in cluster.nodes.items()
+            if node.validation["foreign_files"] and not node.params["replace_config"]
         }
     )
 
@@ -144,11 +144,12 @@ def _check_takeover(cluster: HeartbeatCluster) -> list[Finding]:
 
 def _can_take_over(cluster: HeartbeatCluster, host: str) -> bool:
     """Return whether a node could start the groups, after its own turn in this run."""
-    state = cluster.states[host]
+    node = cluster.nodes[host]
+    state = node.state
     if state.get("state") != "active" or host in list_drained(cluster.states):
         return False
     unusable = state.get("unusable_units", {})
-    if cluster.validations[host]["action"] == "none":
+    if node.validation["action"] == "none":
         return not unusable and all(group["state"] != "failed" for group in state["status"]["groups"])
     # The change may be what repairs a group, or installs a unit. But no run removes a mask.
     ending = [name.removeprefix("systemd:") for name in _list_ending(cluster)]
@@ -171,11 +172,11 @@ def _find_lost_peers(cluster: HeartbeatCluster) -> Iterator[str]:
     """Yield the new names and addresses by which the nodes would not find each other."""
     interfaces = [entries for state in cluster.states.values() for entries in state["interfaces"].values()]
     addresses = {entry["address"] for entries in interfaces for entry in entries}
-    for host, state in cluster.states.items():
-        name = cluster.params[host]["node_name"].lower()
-        targets = cluster.validations[host]["new_targets"]
-        if state["running"] and cluster.configs[host]["rendered"] and state["node"] != name:
-            yield f"the others do not know {state['node']} by its new name {name}"
+    for host, node in cluster.nodes.items():
+        name = node.params["node_name"].lower()
+        targets = node.validation["new_targets"]
+        if node.state["running"] and node.config["rendered"] and node.state["node"] != name:
+            yield f"the others do not know {node.state['node']} by its new name {name}"
         if targets and addresses.isdisjoint(targets):
             yield f"{host} would send only to {', '.join(targets)}, which no member has"
 
@@ -183,8 +184,8 @@ def _find_lost_peers(cluster: HeartbeatCluster) -> Iterator[str]:
 def _find_former_members(cluster: HeartbeatCluster) -> tuple[list[FormerMember], list[Finding]]:
     """Return the nodes that a daemon knows and the new files lack. One in another cluster gets a finding instead."""
     states: dict[str, str] = {}
-    for validation in cluster.validations.values():
-        for name, state in validation["former_members"].items():
+    for node in cluster.nodes.values():
+        for name, state in node.validation["former_members"].items():
             states[name] = "active" if "active" in (state, states.get(name)) else state
     hosts = next(iter(cluster.values.values()))["other_hosts"]
     former = [FormerMember(name=name, state=state, host=hosts.get(name, name)) for name, state in states.items()]
@@ -195,18 +196,17 @@ def _find_former_members(cluster: HeartbeatCluster) -> tuple[list[FormerMember],
 
 def _list_absent(cluster: HeartbeatCluster, host: str) -> list[str]:
     """Return the node names of the members that are declared as absent."""
-    other_names = {other: name for name, other in cluster.values[host]["other_hosts"].items()}
-    return [other_names.get(member, member).lower() for member in cluster.params[host]["absent_members"]]
+    node = cluster.nodes[host]
+    other_names = {other: name for name, other in node.values["other_hosts"].items()}
+    return [other_names.get(member, member).lower() for member in node.params["absent_members"]]
 
 
 def _build_turn(cluster: HeartbeatCluster, host: str) -> Turn:
     """Return the turn of one host. It does not wait for new nodes and groups: they start when all nodes know them."""
-    validation = cluster.validations[host]
+    validation = cluster.nodes[host].validation
     if validation["action"] == "write":
         return Turn(host, {host: {}})
-    not_running = [
-        cluster.params[other]["node_name"] for other, entry in cluster.validations.items() if not entry["is_running"]
-    ]
+    not_running = [node.params["node_name"] for node in cluster.nodes.values() if not node.validation["is_running"]]
     holders = [pair for state in cluster.states.values() for pair in state.get("holders", {}).items()]
     expected = ExpectedArguments(
         absent=[*_list_absent(cluster, host), *not_running],
@@ -214,8 +214,8 @@ def _build_turn(cluster: HeartbeatCluster, host: str) -> Turn:
         configuration_hash=validation["configuration_hash"],
     )
     # A reload moves nothing, and needs no hand-over.
-    restarts = validation["action"] == "restart" and cluster.states[host]["running"]
-    groups = cluster.states[host]["status"]["groups"] if validation["action"] == "reload" else []
+    restarts = validation["action"] == "restart" and cluster.nodes[host].state["running"]
+    groups = cluster.nodes[host].state["status"]["groups"] if validation["action"] == "reload" else []
     arguments = TurnArguments(
         hands_over=restarts and not _is_alone(cluster, host),
         has_failed_groups=any(group["state"] == "failed" for group in groups),
@@ -248,24 +248,21 @@ def _describe_effect(
 
 def _list_moves(cluster: HeartbeatCluster, host: str) -> list[str]:
     """Return what a reload of this node sends away, or what fails back to it when it starts."""
-    validation = cluster.validations[host]
-    name = cluster.params[host]["node_name"].lower()
+    validation = cluster.nodes[host].validation
+    name = cluster.nodes[host].params["node_name"].lower()
     if validation["action"] == "start":
-        moves = [move for entry in cluster.validations.values() for move in entry["moving_addresses"].items()]
+        moves = [move for node in cluster.nodes.values() for move in node.validation["moving_addresses"].items()]
         return [f"{address} moves to {name}" for address, target in moves if target == name]
-    down = {
-        cluster.params[other]["node_name"].lower()
-        for other, entry in cluster.validations.items()
-        if not entry["is_running"]
-    }
+    down = {node.params["node_name"].lower() for node in cluster.nodes.values() if not node.validation["is_running"]}
     down.update(_list_absent(cluster, host))
     moves = list(validation["moving_addresses"].items()) if validation["action"] == "reload" else []
     return [f"{address} moves to {target}" for address, target in moves if target not in down]
 
 
 def _describe_step(cluster: HeartbeatCluster, host: str, is_all_at_once: bool) -> Step:
-    state = cluster.states[host]
-    validation = cluster.validations[host]
+    node = cluster.nodes[host]
+    state = node.state
+    validation = node.validation
     action = validation["action"]
     moved = _list_held_by(cluster, state["node"]) if action == "restart" and state["running"] else []
     removed = [*validation["removed_addresses"], *validation["ending_services"]]

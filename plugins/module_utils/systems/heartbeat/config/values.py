@@ -27,9 +27,9 @@ def compute_values(cluster: HeartbeatCluster) -> dict[str, Values]:
     other_hosts = {_get_node_name(cluster, host): host for host in cluster.inventory}
     salt = secrets.token_hex(16)
     values: dict[str, Values] = {}
-    for host, params in cluster.params.items():
+    for host, node in cluster.nodes.items():
         ha_cf, ha_cf_errors = _compute_ha_cf(cluster, host)
-        key = params["key"] or shared_key
+        key = node.params["key"] or shared_key
         authkeys: AuthkeysValues = {"key": key} if key else {}
         values[host] = {
             "ha_cf": ha_cf,
@@ -45,9 +45,9 @@ def compute_values(cluster: HeartbeatCluster) -> dict[str, Values]:
 
 def describe_member(cluster: HeartbeatCluster, host: str) -> links.LinkedMember:
     """Return what is known about a member. For one that is down, that is only what the inventory says."""
-    if host in cluster.params:
-        params = cluster.params[host]
-        state = cluster.states[host]
+    if host in cluster.nodes:
+        params = cluster.nodes[host].params
+        state = cluster.nodes[host].state
         return links.LinkedMember(
             host, state["interfaces"], state["default_interface"], params["link_addresses"], params["cluster_address"]
         )
@@ -59,14 +59,14 @@ def describe_member(cluster: HeartbeatCluster, host: str) -> links.LinkedMember:
 
 
 def _get_node_name(cluster: HeartbeatCluster, host: str) -> str:
-    if host in cluster.params:
-        return cluster.params[host]["node_name"]
+    if host in cluster.nodes:
+        return cluster.nodes[host].params["node_name"]
     return str(cluster.inventory.get(host, {}).get("node_name") or host).lower()
 
 
 def _compute_ha_cf(cluster: HeartbeatCluster, host: str) -> tuple[HaCfValues, list[str]]:
     """Return ``computed`` of ha.cf, and the errors because of which it has no links."""
-    params = cluster.params[host]
+    params = cluster.nodes[host].params
     node_names = [_get_node_name(cluster, member) for member in cluster.members]
     local_member = describe_member(cluster, host)
     peers = [describe_member(cluster, member) for member in cluster.members if member != host]
@@ -88,9 +88,9 @@ def _find_shared_key(cluster: HeartbeatCluster) -> tuple[str, list[str]]:
     if cluster.request.verb == "rotate":
         return secrets.token_hex(_KEY_BYTES), []
     hosts_by_key: dict[str, list[str]] = {}
-    for host, params in cluster.params.items():
-        if params["present_key"] and not params["key"]:
-            hosts_by_key.setdefault(params["present_key"], []).append(host)
+    for host, node in cluster.nodes.items():
+        if node.params["present_key"] and not node.params["key"]:
+            hosts_by_key.setdefault(node.params["present_key"], []).append(host)
     if len(hosts_by_key) > 1:
         groups = " / ".join(", ".join(hosts) for hosts in hosts_by_key.values())
         return "", [

@@ -49,7 +49,7 @@ def plan_undrain(cluster: HeartbeatCluster) -> Plan:
     outcome = f"{host} is not drained."
     if host not in nodes.drained:
         return _build_plan(cluster, [], [], outcome)
-    step = Step(host, "undrain", REQUESTED, describe_move(_list_returning(cluster.states[host]), host))
+    step = Step(host, "undrain", REQUESTED, describe_move(_list_returning(cluster.nodes[host].state), host))
     return _build_plan(cluster, [step], [Turn(host, {host: {"is_drained": False}})], outcome)
 
 
@@ -58,13 +58,13 @@ def plan_move(cluster: HeartbeatCluster) -> Plan:
     nodes = _read_nodes(cluster)
     host = cluster.request.node
     nodes.require_running(host)
-    state = cluster.states[host]
+    state = cluster.nodes[host].state
     groups = _select_groups(state, cluster.request.resource)
     outcome = f"{host} serves {', '.join(name for group in groups for name in describe_group(group))}."
     raise_errors(
         f"{key} is about to fail back to {other}. Wait for that and run this again, or drain {other}"
         for other in nodes.ready
-        for key in _list_awaited(cluster.states[other])
+        for key in _list_awaited(cluster.nodes[other].state)
         if other != host and any(group["key"] == key for group in groups)
     )
     moving = [name for group in groups if group["key"] not in state["held_here"] for name in describe_group(group)]
@@ -80,8 +80,8 @@ def plan_restart(cluster: HeartbeatCluster) -> Plan:
     nodes = _read_nodes(cluster)
     expected = _build_expected(cluster)
     order = nodes.order_restarts(cluster.request.node)
-    vip_verbs.require_no_pending_changes(_SYSTEM, {host: cluster.validations[host]["reasons"] for host in order})
-    steps = nodes.describe_restarts({host: _list_returning(cluster.states[host]) for host in order})
+    vip_verbs.require_no_pending_changes(_SYSTEM, {host: cluster.nodes[host].validation["reasons"] for host in order})
+    steps = nodes.describe_restarts({host: _list_returning(cluster.nodes[host].state) for host in order})
     turns = []
     for host in order:
         turns.append(Turn(host, {host: {}}))
@@ -95,17 +95,17 @@ def plan_rotate(cluster: HeartbeatCluster) -> Plan:
     vip_verbs.select_node_secrets(cluster.request, ["key"])
     vip_verbs.require_cluster(_SYSTEM, cluster.states)
     vip_verbs.require_all_members(_SYSTEM, cluster.members, cluster.states)
-    if any(params["keep_config"] or params["has_foreign_authkeys"] for params in cluster.params.values()):
+    if any(node.params["keep_config"] or node.params["has_foreign_authkeys"] for node in cluster.nodes.values()):
         raise ValidationError(
             "This role does not write authkeys here. Change it on all nodes, and run 'hbctl reload' on each. "
             "Or let the role write the files: see heartbeat_replace_config"
         )
     # A run may have stopped between its last write and its last reload.
-    pending = {host: validation["other_reasons"] for host, validation in cluster.validations.items()}
-    present = {host: params["present_authkeys"] for host, params in cluster.params.items()}
-    wanted = {host: config["rendered"]["authkeys"]["content"] for host, config in cluster.configs.items()}
+    pending = {host: node.validation["other_reasons"] for host, node in cluster.nodes.items()}
+    present = {host: node.params["present_authkeys"] for host, node in cluster.nodes.items()}
+    wanted = {host: node.config["rendered"]["authkeys"]["content"] for host, node in cluster.nodes.items()}
     vip_verbs.require_no_pending_changes(_SYSTEM, pending)
-    if present == wanted and not any(validation["reasons"] for validation in cluster.validations.values()):
+    if present == wanted and not any(node.validation["reasons"] for node in cluster.nodes.values()):
         return _build_plan(cluster, [], [], "The inventory has no new key. Change heartbeat_key first.")
     stages = list_stages(present, wanted)
     keepalive_ms = max(state["timers_ms"].get("keepalive", 1) for state in cluster.states.values())

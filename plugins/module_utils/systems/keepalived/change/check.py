@@ -29,16 +29,16 @@ def check_configs(cluster: KeepalivedCluster) -> list[str]:
     """Return the warnings about the variables. Raises ValidationError; each error names host, file and line."""
     errors = {}
     findings: list[Finding] = []
-    for host, validation in cluster.validations.items():
-        state = cluster.states[host]
-        errors[host] = [*_check_interfaces(cluster, host), *_check_local_addresses(validation["routers"], state)]
-        findings += _check_other_groups(host, validation["routers"], state, cluster.values[host]["other_routers"])
+    for host, node in cluster.nodes.items():
+        state = node.state
+        errors[host] = [*_check_interfaces(cluster, host), *_check_local_addresses(node.validation["routers"], state)]
+        findings += _check_other_groups(host, node.validation["routers"], state, node.values["other_routers"])
     if findings or any(errors.values()):
         raise RefusalError(
             [*findings, *check_understood(cluster)], cluster.request.acceptance, group_by_message(errors)
         )
     require_acceptance(check_understood(cluster), cluster.request.acceptance)
-    warnings = [warning for params in cluster.params.values() for warning in params["warnings"]]
+    warnings = [warning for node in cluster.nodes.values() for warning in node.params["warnings"]]
     return list(dict.fromkeys([*warnings, *list_arp_warnings(cluster)]))
 
 
@@ -47,14 +47,15 @@ def check_understood(cluster: KeepalivedCluster) -> list[Finding]:
     remedy = "The role cannot check this file, so two nodes might take the same address. Correct the line"
     return [
         NOT_UNDERSTOOD.refuse(host, entry, remedy)
-        for host, validation in cluster.validations.items()
-        for entry in validation["unreadable"]
+        for host, node in cluster.nodes.items()
+        for entry in node.validation["unreadable"]
     ]
 
 
 def _check_interfaces(cluster: KeepalivedCluster, host: str) -> Iterator[str]:
-    validation = cluster.validations[host]
-    interfaces = cluster.states[host]["interfaces"]
+    node = cluster.nodes[host]
+    validation = node.validation
+    interfaces = node.state["interfaces"]
     if validation["has_dynamic_interfaces"] or "network" in cluster.pending_prerequisites:
         return
     local_addresses = [entry["address"] for entries in interfaces.values() for entry in entries]

@@ -90,7 +90,7 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
     if errors := [*_check_foreign_files(cluster), *_check_drained(cluster)]:
         raise RefusalError(findings, cluster.request.acceptance, errors)
     packages = {
-        host: cluster.configs[host]["packages"] + entry["check_packages"] for host, entry in validations.items()
+        host: cluster.nodes[host].config["packages"] + entry["check_packages"] for host, entry in validations.items()
     }
     # Only an installed keepalived can test the configuration.
     package_steps = [
@@ -134,22 +134,22 @@ def _get_held_instances(cluster: KeepalivedCluster) -> vips.Held:
 
 def _check_foreign_files(cluster: KeepalivedCluster) -> list[str]:
     return [
-        f"{host} runs with {state['config_file']}, which this role did not write"
-        + (f". It moves {', '.join(state['vips'])}" if state["vips"] else "")
+        f"{host} runs with {node.state['config_file']}, which this role did not write"
+        + (f". It moves {', '.join(node.state['vips'])}" if node.state["vips"] else "")
         + ". To replace it, set keepalived_replace_config=true; a dated copy is kept. To keep its settings, run "
         "steadfast.ha.adopt"
-        for host, state in cluster.states.items()
-        if state["is_foreign"] and not cluster.params[host]["replace_config"]
+        for host, node in cluster.nodes.items()
+        if node.state["is_foreign"] and not node.params["replace_config"]
     ]
 
 
 def _check_drained(cluster: KeepalivedCluster) -> list[str]:
     """Return an error for each drained node that the new configuration would put back into service."""
     return [
-        f"{host} is drained by {state['maintenance_file']}, which its new configuration does not track. End that "
+        f"{host} is drained by {node.state['maintenance_file']}, which its new configuration does not track. End that "
         f"first (keepalived_undrain -e ha_node={host}), or keep keepalived_maintenance_file as it is"
-        for host, state in cluster.states.items()
-        if state["is_in_maintenance"] and cluster.validations[host]["maintenance_file"] != state["maintenance_file"]
+        for host, node in cluster.nodes.items()
+        if node.state["is_in_maintenance"] and node.validation["maintenance_file"] != node.state["maintenance_file"]
     ]
 
 
@@ -171,13 +171,13 @@ def _find_former_members(cluster: KeepalivedCluster) -> tuple[list[str], list[Fi
 
 def _list_ending_vips(cluster: KeepalivedCluster) -> list[str]:
     """Return the VIPs that are up, and that no running node will have. An instance without one counts by its name."""
-    running = [entry for host, entry in cluster.validations.items() if not cluster.states[host]["manual_stop"]]
+    running = [node.validation for node in cluster.nodes.values() if not node.state["manual_stop"]]
     routers = [router for validation in running for router in validation["routers"]]
     ending = []
-    for host, state in cluster.states.items():
-        for name, instance in state["instances"].items():
+    for node in cluster.nodes.values():
+        for name, instance in node.state["instances"].items():
             # A backup hears a master, which may be outside of this run.
-            if instance["state"] not in ("master", "backup") or cluster.validations[host]["action"] == "none":
+            if instance["state"] not in ("master", "backup") or node.validation["action"] == "none":
                 continue
             ending += vips.list_missing_vips(instance["addresses"], list_vips(routers))
             if not instance["addresses"] and not any(
@@ -191,9 +191,9 @@ def _list_ending_vips(cluster: KeepalivedCluster) -> list[str]:
 def _check_endings(cluster: KeepalivedCluster) -> list[Finding]:
     servers = [
         ":".join(entry.split()[1:])
-        for host, validation in cluster.validations.items()
-        if cluster.states[host]["held_here"] or not cluster.states[host]["instances"]
-        for entry in validation["removed"]
+        for node in cluster.nodes.values()
+        if node.state["held_here"] or not node.state["instances"]
+        for entry in node.validation["removed"]
         # The addresses of a group have entries of their own.
         if entry.startswith("virtual_server ") and not entry.startswith("virtual_server group ")
     ]
@@ -210,12 +210,14 @@ def _check_new_checks(cluster: KeepalivedCluster, turns: Sequence[str]) -> Itera
     A peer with an earlier turn may not have loaded its file yet. If it still fails in that turn, the run stops there.
     """
     working = {host for host, state in cluster.states.items() if state["pid"] and not state["is_in_maintenance"]}
-    for host, validation in cluster.validations.items():
+    for host, node in cluster.nodes.items():
         if set(list_ready_nodes(cluster.states)) - {host}:
             continue
         earlier = turns[: turns.index(host)] if host in turns else []
         peers = [peer for peer in cluster.states if peer not in earlier]
-        for name in sorted(set(_list_remaining_instances(cluster, host)).intersection(validation["newly_checked"])):
+        for name in sorted(
+            set(_list_remaining_instances(cluster, host)).intersection(node.validation["newly_checked"])
+        ):
             if not working - {host}:
                 text = f"{name} gets a new check, and no standby can try it first. If it fails, no node has the VIP"
                 yield NEW_CHECK_FAILS.refuse("", text, "Bring a standby back, or try the check by hand", subject=name)
@@ -226,10 +228,11 @@ def _check_new_checks(cluster: KeepalivedCluster, turns: Sequence[str]) -> Itera
 
 def _fails_with_new_checks(cluster: KeepalivedCluster, host: str, name: str) -> bool:
     """A drained node and a replica are in state fault on purpose."""
-    state = cluster.states[host]
+    node = cluster.nodes[host]
+    state = node.state
     is_in_fault = name in state["instances"] and state["instances"][name]["state"] == "fault"
     is_intended = state["is_in_maintenance"] or bool(state["not_primary"])
-    return is_in_fault and not is_intended and name not in cluster.validations[host]["newly_checked"]
+    return is_in_fault and not is_intended and name not in node.validation["newly_checked"]
 
 
 def _check_order(cluster: KeepalivedCluster) -> list[Finding]:
@@ -267,16 +270,17 @@ def _list_repaired_standbys(cluster: KeepalivedCluster) -> list[str]:
 
 def _list_remaining_instances(cluster: KeepalivedCluster, host: str) -> list[str]:
     """Return the instances that a node is master of, and that its new configuration still has."""
-    names = [router["name"] for router in cluster.validations[host]["routers"]]
-    return [name for name in cluster.states[host]["held_here"] if name in names]
+    node = cluster.nodes[host]
+    names = [router["name"] for router in node.validation["routers"]]
+    return [name for name in node.state["held_here"] if name in names]
 
 
 def _list_preempted_instances(cluster: KeepalivedCluster, host: str) -> list[str]:
     """Return the instances that a node is master of, and that another node takes when all run the new files."""
     priorities: dict[str, dict[str, int]] = {}
-    for node, validation in cluster.validations.items():
-        for router in validation["routers"]:
-            instance = cluster.states[node]["instances"].get(router["name"])
+    for node, member in cluster.nodes.items():
+        for router in member.validation["routers"]:
+            instance = member.state["instances"].get(router["name"])
             if instance and instance["state"] != "fault" and (node == host or router["preempts"]):
                 check_weights = instance["effective_priority"] - instance["priority"]
                 priorities.setdefault(router["name"], {})[node] = router["priority"] + check_weights
@@ -289,7 +293,7 @@ def _list_preempted_instances(cluster: KeepalivedCluster, host: str) -> list[str
 
 def _list_briefly_preempted_instances(cluster: KeepalivedCluster, host: str) -> list[str]:
     """Return the instances of a master that a backup takes with its new priority, before the master has its own."""
-    instances = cluster.states[host]["instances"]
+    instances = cluster.nodes[host].state["instances"]
     return [
         name
         for name in _list_remaining_instances(cluster, host)
@@ -298,8 +302,8 @@ def _list_briefly_preempted_instances(cluster: KeepalivedCluster, host: str) -> 
             and router["preempts"]
             and router["priority"] > instances[name]["priority"] >= old["priority"]
             for node in list_ready_nodes(cluster.states)
-            if node != host and (old := cluster.states[node]["instances"].get(name))
-            for router in cluster.validations[node]["routers"]
+            if node != host and (old := cluster.nodes[node].state["instances"].get(name))
+            for router in cluster.nodes[node].validation["routers"]
         )
     ]
 
@@ -308,11 +312,11 @@ def _list_instances_taken_at_start(cluster: KeepalivedCluster, host: str) -> lis
     """Return the instances that a starting node takes from their masters."""
     masters = {
         router["name"]: router["priority"]
-        for node, validation in cluster.validations.items()
-        for router in validation["routers"]
-        if router["name"] in cluster.states[node]["held_here"]
+        for member in cluster.nodes.values()
+        for router in member.validation["routers"]
+        if router["name"] in member.state["held_here"]
     }
-    routers = [] if cluster.states[host]["is_in_maintenance"] else cluster.validations[host]["routers"]
+    routers = [] if cluster.nodes[host].state["is_in_maintenance"] else cluster.nodes[host].validation["routers"]
     return [
         router["name"]
         for router in routers
@@ -323,7 +327,7 @@ def _list_instances_taken_at_start(cluster: KeepalivedCluster, host: str) -> lis
 def _list_returning_instances(cluster: KeepalivedCluster, host: str, names: Sequence[str]) -> list[str]:
     """Return those of these instances that a node takes back when it has restarted."""
     preempted = _list_preempted_instances(cluster, host)
-    routers = [router for router in cluster.validations[host]["routers"] if router["name"] in names]
+    routers = [router for router in cluster.nodes[host].validation["routers"] if router["name"] in names]
     return [
         router["name"]
         for router in routers
@@ -332,7 +336,7 @@ def _list_returning_instances(cluster: KeepalivedCluster, host: str, names: Sequ
         and all(
             other["priority"] < router["priority"]
             for node in list_ready_nodes(cluster.states)
-            for other in cluster.validations[node]["routers"]
+            for other in cluster.nodes[node].validation["routers"]
             if node != host and other["name"] == router["name"]
         )
     ]
@@ -352,10 +356,10 @@ def _describe_removal(cluster: KeepalivedCluster) -> str:
 
 def _build_turn(cluster: KeepalivedCluster, host: str) -> Turn:
     """Return one node's part of a rolling change. A reload must not move an address, unless that is planned."""
-    if cluster.validations[host]["action"] == "write":
+    if cluster.nodes[host].validation["action"] == "write":
         return Turn(host, {host: {}})
     remaining_instances = (
-        _list_remaining_instances(cluster, host) if cluster.validations[host]["action"] == "reload" else []
+        _list_remaining_instances(cluster, host) if cluster.nodes[host].validation["action"] == "reload" else []
     )
     holds = [
         name
@@ -366,7 +370,7 @@ def _build_turn(cluster: KeepalivedCluster, host: str) -> Turn:
 
 
 def _describe_step(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) -> Step:
-    validation = cluster.validations[host]
+    validation = cluster.nodes[host].validation
     action = validation["action"]
     title = f"{action}, all at once" if is_all_at_once and action in ("reload", "restart") else action
     return Step(host, title, shorten_reasons(validation["reasons"]), _describe_effect(cluster, host, is_all_at_once))
@@ -374,8 +378,8 @@ def _describe_step(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) 
 
 def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) -> str:
     """Return what clients will notice."""
-    state = cluster.states[host]
-    validation = cluster.validations[host]
+    state = cluster.nodes[host].state
+    validation = cluster.nodes[host].validation
     held = state["held_here"]
     remaining_instances = _list_remaining_instances(cluster, host)
     new_vips = set(list_vips(validation["routers"]))
@@ -397,8 +401,8 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
         is_interrupted = is_all_at_once or not set(list_ready_nodes(cluster.states)) - {host}
         bounds = [
             compute_bounds(router["advert_int"], router["version"], router["priority"])
-            for entry in cluster.validations.values()
-            for router in entry["routers"]
+            for node in cluster.nodes.values()
+            for router in node.validation["routers"]
             if router["name"] in remaining_instances
         ]
         longest_ms = max(

@@ -61,9 +61,9 @@ def _list_present_settings(instance: InstanceParams, state: State) -> Iterator[b
 
 def list_arp_warnings(cluster: KeepalivedCluster) -> Iterator[str]:
     """Yield a warning for each instance that lacks the check only because it runs without it."""
-    for host, params in cluster.params.items():
-        for instance in params["instances"]:
-            if instance["arp_check"] is None and not cluster.values[host]["arp_checks"][instance["name"]]:
+    for node in cluster.nodes.values():
+        for instance in node.params["instances"]:
+            if instance["arp_check"] is None and not node.values["arp_checks"][instance["name"]]:
                 yield (
                     f"{instance['name']} runs without arp_check, so a backup that hears no adverts becomes a second "
                     "master. Add 'arp_check: true' to the instance. To keep it off, add 'arp_check: false'"

@@ -36,16 +36,15 @@ class _Node:
 def compute_values(cluster: KeepalivedCluster) -> dict[str, Values]:
     """Return the values of each host. Raises ValidationError."""
     nodes = {member: _describe_node(cluster, member) for member in cluster.members}
-    raise_errors(error for host, params in cluster.params.items() for error in _check_interfaces(params, nodes[host]))
-    raise_errors(
-        error for host, params in cluster.params.items() for error in _check_vips(params, cluster.states[host])
-    )
+    raise_errors(error for host, node in cluster.nodes.items() for error in _check_interfaces(node.params, nodes[host]))
+    raise_errors(error for node in cluster.nodes.values() for error in _check_vips(node.params, node.state))
     member_addresses = sorted({address for node in nodes.values() for address in _list_addresses(node)})
     other_routers = list(_list_other_routers(cluster))
     salt = secrets.token_hex(16)
     values: dict[str, Values] = {}
     errors: list[str] = []
-    for host, params in cluster.params.items():
+    for host, node in cluster.nodes.items():
+        params = node.params
         arp_checks = {entry["name"]: decide_arp_check(entry, cluster.states) for entry in params["instances"]}
         try:
             instances = {
@@ -94,9 +93,9 @@ def compute_priorities(instance: InstanceParams, members: Sequence[str], start: 
 
 
 def _describe_node(cluster: KeepalivedCluster, member: str) -> _Node:
-    if member in cluster.params:
-        params = cluster.params[member]
-        state = cluster.states[member]
+    if member in cluster.nodes:
+        params = cluster.nodes[member].params
+        state = cluster.nodes[member].state
         return _Node(member, params["instances"], params["addresses"], state["interfaces"], state["default_interface"])
     variables = cluster.inventory.get(member, {})
     instances = [parse_instance(instance) for instance in variables.get("instances") or ()]

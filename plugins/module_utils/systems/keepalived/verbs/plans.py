@@ -83,7 +83,7 @@ def plan_restart(cluster: KeepalivedCluster) -> Plan:
     """Restart one daemon at a time. A master that stops hands over by itself, with an advert of priority 0."""
     nodes = _read_nodes(cluster)
     order = nodes.order_restarts(cluster.request.node)
-    vip_verbs.require_no_pending_changes(_SYSTEM, {host: cluster.validations[host]["reasons"] for host in order})
+    vip_verbs.require_no_pending_changes(_SYSTEM, {host: cluster.nodes[host].validation["reasons"] for host in order})
     return Plan(
         steps=nodes.describe_restarts({host: _list_returning(cluster, host) for host in order}),
         turns=[Turn(host, {host: {}}) for host in order],
@@ -97,9 +97,9 @@ def plan_rotate(cluster: KeepalivedCluster) -> Plan:
     vip_verbs.require_cluster(_SYSTEM, cluster.states)
     vip_verbs.require_all_members(_SYSTEM, cluster.members, cluster.states)
     pending = {
-        host: validation["other_reasons"]
-        for host, validation in cluster.validations.items()
-        if validation["action"] != "write"
+        host: node.validation["other_reasons"]
+        for host, node in cluster.nodes.items()
+        if node.validation["action"] != "write"
     }
     vip_verbs.require_no_pending_changes(_SYSTEM, pending)
     plan = plan_change(cluster)
@@ -116,11 +116,11 @@ def _read_nodes(cluster: KeepalivedCluster) -> Nodes:
 
 
 def _stays_drained(cluster: KeepalivedCluster, host: str) -> bool:
-    return cluster.states[host]["is_in_maintenance"] and not cluster.states[host]["is_drained_by_move"]
+    return cluster.nodes[host].state["is_in_maintenance"] and not cluster.nodes[host].state["is_drained_by_move"]
 
 
 def _require_maintenance_file(cluster: KeepalivedCluster, host: str) -> None:
-    if not cluster.states[host]["maintenance_file"]:
+    if not cluster.nodes[host].state["maintenance_file"]:
         raise ValidationError(
             f"keepalived on {host} tracks no file that would drain it. Set keepalived_maintenance_file, and run "
             "steadfast.ha.keepalived. Your own template needs the block 'track_file steadfast_maintenance'"
@@ -130,7 +130,7 @@ def _require_maintenance_file(cluster: KeepalivedCluster, host: str) -> None:
 def _select_instances(cluster: KeepalivedCluster) -> list[str]:
     """Return the instances that ``ha_resource`` names, by name or address. Both IP versions move together."""
     resource = cluster.request.resource
-    instances = cluster.states[cluster.request.node]["instances"]
+    instances = cluster.nodes[cluster.request.node].state["instances"]
     names = {key: name.removesuffix("_6") for name, entry in instances.items() for key in (name, *entry["addresses"])}
     if resource and resource not in names:
         raise ValidationError(f"ha_resource: unknown instance {suggest(resource, names)}")
@@ -145,7 +145,7 @@ def _list_candidates(cluster: KeepalivedCluster, beside: str) -> list[str]:
 
 def _get_priority(cluster: KeepalivedCluster, host: str, name: str) -> int:
     """Return the priority that a node has when it is not drained; 0 if it cannot become master."""
-    state = cluster.states[host]
+    state = cluster.nodes[host].state
     instance = state["instances"].get(name)
     if instance is None or (instance["state"] == "fault" and not state["is_in_maintenance"]):
         return 0
@@ -157,14 +157,14 @@ def _list_rivals(cluster: KeepalivedCluster, name: str, master: str) -> list[str
     return [
         host
         for host in _list_candidates(cluster, master)
-        if name in cluster.states[host]["preempting"]
+        if name in cluster.nodes[host].state["preempting"]
         and _get_priority(cluster, host, name) > _get_priority(cluster, master, name) > 0
     ]
 
 
 def _list_returning(cluster: KeepalivedCluster, host: str) -> list[str]:
     """Return the instances that a node takes when it comes back."""
-    names = [name for name in cluster.states[host]["preempting"] if _get_priority(cluster, host, name)]
+    names = [name for name in cluster.nodes[host].state["preempting"] if _get_priority(cluster, host, name)]
     return [name for name in names if not _list_rivals(cluster, name, host)]
 
 

@@ -32,10 +32,10 @@ def check_configs(cluster: PacemakerCluster) -> list[str]:
     """Return the warnings about the rendered files. Raises ValidationError. Each names host, file and line."""
     errors = {}
     warnings = {}
-    for host, config in cluster.configs.items():
-        file = config["corosync_conf"]
-        params = cluster.params[host]
-        values = cluster.values[host]
+    for host, node in cluster.nodes.items():
+        file = node.config["corosync_conf"]
+        params = node.params
+        values = node.values
         parsed = parse_rendered(file)
         messages = [
             *_check_members(parsed, values),
@@ -72,9 +72,10 @@ def _compare_with_coordinator(
     cluster: PacemakerCluster, host: str, key: Literal["corosync_conf", "cib_xml"]
 ) -> list[str]:
     """Return an error if a rendered file of a host differs from that of the coordinator."""
-    coordinator = cluster.values[host]["coordinator"]
-    file = cluster.configs[host][key]
-    reference = cluster.configs[coordinator][key]
+    node = cluster.nodes[host]
+    coordinator = node.values["coordinator"]
+    file = node.config[key]
+    reference = cluster.nodes[coordinator].config[key]
     pairs = itertools.zip_longest(file["text"].split("\n"), reference["text"].split("\n"))
     line = next((number for number, (text, other) in enumerate(pairs, start=1) if text != other), None)
     if line is None:

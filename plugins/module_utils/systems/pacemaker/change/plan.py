@@ -82,7 +82,7 @@ class Details(TypedDict):
 def plan_change(cluster: PacemakerCluster) -> Plan:
     """Return what the run does. Raises ValidationError with every precondition that fails."""
     coordinator = next(iter(cluster.values.values()))["coordinator"]
-    restarts_all = any(config["change"]["action"] == "restart" for config in cluster.configs.values())
+    restarts_all = any(node.config["change"]["action"] == "restart" for node in cluster.nodes.values())
     sbd = plan_sbd(cluster, coordinator)
     restarts_all = restarts_all or sbd.restarts_cluster
     restarts = _plan_rolling_restarts(cluster, restarts_all)
@@ -90,7 +90,7 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
     change = ClusterChange(cluster, coordinator, restarts_corosync, restarts_all or _is_cold_start(cluster, restarts))
     new_addresses = check_new_addresses(
         "pacemaker_resources or pacemaker_web_servers",
-        cluster.validations[coordinator]["new_addresses"],
+        cluster.nodes[coordinator].validation["new_addresses"],
         [state["interfaces"] for state in cluster.states.values()],
     )
     config = change.config
@@ -106,7 +106,7 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
     loses_quorum = bool(reload_hosts) and not change.has_quorum(change.keys, change.list_node_ids(only_running=True))
     require_acceptance(check_quorum_stays(change, restarts, loses_quorum=loses_quorum), cluster.request.acceptance)
     steps = [
-        *(step for host in cluster.configs for step in _plan_node(cluster, host, restarts_all)),
+        *(step for host in cluster.nodes for step in _plan_node(cluster, host, restarts_all)),
         *((Phase.ROLLING, _describe_restart(cluster, host, services)) for host, services in restarts.items()),
         *((Phase.SBD_PREPARE, step) for step in sbd.first_steps),
         *((Phase.SBD, step) for step in sbd.last_steps),
@@ -114,7 +114,7 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
         *((Phase.RELOAD, Step(host, "reload corosync on all nodes", "corosync.conf changes")) for host in reload_hosts),
         *_plan_maintenance(change, is_needed=restarts_all or bool(restarts) or loses_quorum),
     ]
-    is_cluster_stopped = cluster.values[coordinator]["stays_stopped"]
+    is_cluster_stopped = cluster.nodes[coordinator].values["stays_stopped"]
     if not is_cluster_stopped:
         steps += _plan_cib(change)
     hosts = {phase: [step.node for other, step in steps if other is phase] for phase in Phase}
@@ -125,11 +125,11 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
     waits_for_join = any(hosts[phase] for phase in (Phase.START, Phase.RELOAD, Phase.MAINTENANCE_OFF))
     # A node that has joined gets its attributes.
     pushes_cib = bool(hosts[Phase.CIB] or hosts[Phase.START]) and not is_cluster_stopped
-    has_stopped_node = any(values["stays_stopped"] for values in cluster.values.values())
+    has_stopped_node = any(node.values["stays_stopped"] for node in cluster.nodes.values())
     install_steps = [
-        Step(host, f"install {', '.join(validation['missing_packages'])}", "not installed")
-        for host, validation in cluster.validations.items()
-        if validation["missing_packages"]
+        Step(host, f"install {', '.join(node.validation['missing_packages'])}", "not installed")
+        for host, node in cluster.nodes.items()
+        if node.validation["missing_packages"]
     ]
     joined = Expected(expected_nodes=change.config["values"]["present_nodes"], tolerates=list(KINDS))
     return Plan(
@@ -147,13 +147,13 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
             ),
             leaving=describe_leaving(config, change.state),
         ),
-        expected={host: {"expected_nodes": joined["expected_nodes"]} for host in cluster.configs if has_stopped_node},
+        expected={host: {"expected_nodes": joined["expected_nodes"]} for host in cluster.nodes if has_stopped_node},
         findings=[*findings, *resets],
         warnings=[*_list_warnings(change), *list_key_warnings(config["keys"])],
         new_hosts=[
             host
-            for host, state in cluster.states.items()
-            if not state["cib"]["exists"] or cluster.values[host]["reset_reason"]
+            for host, node in cluster.nodes.items()
+            if not node.state["cib"]["exists"] or node.values["reset_reason"]
         ],
         report=_report_undeclared(change, has_work=bool(steps or install_steps)),
     )
@@ -161,9 +161,9 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
 
 def _is_cold_start(cluster: PacemakerCluster, restarts: Mapping[str, list[str]]) -> bool:
     """Return whether no Pacemaker runs at some moment: the first one starts, or the only one restarts."""
-    running = [host for host in cluster.configs if cluster.states[host]["running"]]
+    running = [host for host, node in cluster.nodes.items() if node.state["running"]]
     if not running:
-        return any(config["change"]["action"] == "start" for config in cluster.configs.values())
+        return any(node.config["change"]["action"] == "start" for node in cluster.nodes.values())
     return len(running) == 1 and "pacemaker" in restarts.get(running[0], ())
 
 
@@ -171,17 +171,17 @@ def _plan_rolling_restarts(cluster: PacemakerCluster, restarts_all: bool) -> dic
     """Return host -> the services that restart in its turn. The DC comes last, so that there is one election."""
     restarts = {}
     for host in sorted(
-        cluster.configs, key=lambda host: cluster.states[host]["dc"] == cluster.params[host]["node_name"]
+        cluster.configs, key=lambda host: cluster.nodes[host].state["dc"] == cluster.nodes[host].params["node_name"]
     ):
-        change = cluster.configs[host]["change"]
-        validation = cluster.validations[host]
-        if cluster.values[host]["stays_stopped"]:
+        change = cluster.nodes[host].config["change"]
+        validation = cluster.nodes[host].validation
+        if cluster.nodes[host].values["stays_stopped"]:
             continue
         services = []
         if validation["upgrades"]:
             services = change["services"]
         elif not restarts_all and change["action"] != "start":
-            gets_certificate = validation["certificate_reason"] and cluster.states[host]["units"]["qdevice"]["pid"]
+            gets_certificate = validation["certificate_reason"] and cluster.nodes[host].state["units"]["qdevice"]["pid"]
             if change["restarts_qdevice"] or gets_certificate:
                 services.append("qdevice")
             if validation["restart_reasons"]:
@@ -192,8 +192,9 @@ def _plan_rolling_restarts(cluster: PacemakerCluster, restarts_all: bool) -> dic
 
 
 def _describe_restart(cluster: PacemakerCluster, host: str, services: list[str]) -> Step:
-    validation = cluster.validations[host]
-    units = cluster.params[host]["layout"]["services"]
+    node = cluster.nodes[host]
+    validation = node.validation
+    units = node.params["layout"]["services"]
     reasons = [*(f"a newer {package}" for package in validation["upgrades"]), *validation["restart_reasons"]]
     names = ", ".join(units[service].removesuffix(".service") for service in services)
     return Step(host, f"restart {names}", shorten_reasons(reasons) or "its settings change")
@@ -201,16 +202,17 @@ def _describe_restart(cluster: PacemakerCluster, host: str, services: list[str])
 
 def _select_reloading_hosts(change: ClusterChange) -> list[str]:
     """Return the hosts on which the command to reload corosync runs."""
-    hosts = [host for host, config in change.cluster.configs.items() if config["change"]["action"] == "reload"]
+    hosts = [host for host, node in change.cluster.nodes.items() if node.config["change"]["action"] == "reload"]
     # one reload reaches a whole partition
     return hosts[:1] if change.state["corosync"]["quorate"] else hosts
 
 
 def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iterator[_PhaseStep]:
     """Yield the steps of one node, each with its phase: prepare, stop, write corosync.conf, start, set up pcs."""
-    change = cluster.configs[host]["change"]
-    validation = cluster.validations[host]
-    state = cluster.states[host]
+    node = cluster.nodes[host]
+    change = node.config["change"]
+    validation = node.validation
+    state = node.state
     if validation["agents_differ"]:
         yield Phase.PREPARE, Step(host, "install the agents of the role", "one is missing, or has another version")
     if validation["drop_ins_differ"]:
@@ -222,7 +224,7 @@ def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iter
     if validation["certificate_reason"]:
         yield Phase.CERTIFICATE, Step(host, "get a certificate from qnetd", validation["certificate_reason"])
     if change["stops_first"]:
-        reset_reason = cluster.values[host]["reset_reason"]
+        reset_reason = node.values["reset_reason"]
         resources = ", ".join(list_resources_on(state, state["host_name"]))
         action = "stop, and set its files aside" if reset_reason else "stop"
         clients = f"{resources} stops" if resources else "nothing"
@@ -234,16 +236,16 @@ def _plan_node(cluster: PacemakerCluster, host: str, restarts_all: bool) -> Iter
     service_changes = list(change["service_changes"])
     if validation["environment_differs"] and not validation["restart_reasons"]:
         service_changes.append("the environment of pacemaker changes")
-    join_moves = cluster.validations[cluster.values[host]["coordinator"]]["join_moves"]
+    join_moves = cluster.nodes[node.values["coordinator"]].validation["join_moves"]
     clients = "; ".join(join_moves) if join_moves and not state["quorate"] else "nothing"
     if restarts_all or change["action"] == "start":
         yield Phase.START, Step(host, "start", "corosync is stopped", clients)
     elif service_changes:
         yield Phase.START, Step(host, "set up the services", shorten_reasons(service_changes), clients)
-    if cluster.configs[host]["record_files"]:
+    if node.config["record_files"]:
         yield Phase.RECORD, Step(host, "record the resources of the CIB template", "verify looks for them")
     if validation["pcs_reason"]:
-        user = cluster.params[host]["layout"]["user"]
+        user = node.params["layout"]["user"]
         yield Phase.PCS, Step(host, f"set up pcs, and the password of user {user}", validation["pcs_reason"])
 
 
@@ -262,23 +264,25 @@ def _plan_node_removals(change: ClusterChange) -> Iterator[_PhaseStep]:
 def _plan_maintenance(change: ClusterChange, *, is_needed: bool) -> Iterator[_PhaseStep]:
     """Yield the steps that enable maintenance mode for a restart, and disable it afterwards."""
     cluster = change.cluster
-    hosts_without_reset = [host for host in cluster.configs if not cluster.values[host]["reset_reason"]]
+    hosts_without_reset = [host for host, node in cluster.nodes.items() if not node.values["reset_reason"]]
     # one host of each partition, if possible the coordinator
     hosts_by_dc = {
-        cluster.states[host]["dc"] or host: host
+        cluster.nodes[host].state["dc"] or host: host
         for host in sorted(hosts_without_reset, key=lambda host: host == change.coordinator)
-        if is_needed and cluster.states[host]["running"] and cluster.configs[host]["change"]["action"] != "start"
+        if is_needed
+        and cluster.nodes[host].state["running"]
+        and cluster.nodes[host].config["change"]["action"] != "start"
     }
     for host in hosts_by_dc.values():
         yield Phase.MAINTENANCE_ON, Step(host, "enable maintenance mode", "resources keep running, without failover")
-    if hosts_by_dc or any(cluster.states[host]["cib"]["in_run_maintenance"] for host in hosts_without_reset):
+    if hosts_by_dc or any(cluster.nodes[host].state["cib"]["in_run_maintenance"] for host in hosts_without_reset):
         reason = "all nodes are back" if hosts_by_dc else "an interrupted run has left it on"
         yield Phase.MAINTENANCE_OFF, Step(change.coordinator, "disable maintenance mode", reason)
 
 
 def _plan_cib(change: ClusterChange) -> Iterator[_PhaseStep]:
     """Yield a step for each change of the CIB, and for each move of a resource that it causes."""
-    validation = change.cluster.validations[change.coordinator]
+    validation = change.cluster.nodes[change.coordinator].validation
     stops = "; ".join(f"{name} stops on {', '.join(hosts)}" for name, hosts in _find_running_twice(change))
     clients = "see below" if validation["cib_moves"] or stops else "nothing"
     for message in validation["cib_changes"]:
@@ -295,14 +299,14 @@ def _find_running_twice(change: ClusterChange) -> Iterator[tuple[str, list[str]]
     template = parse_template(change.config["cib_xml"])
     names = [primitive.name for primitive in list_primitives(template.list_objects("resources"))]
     for name in (*change.config["params"]["expected_resources"], *names):
-        hosts = [host for host, entry in change.cluster.validations.items() if name in entry["active_resources"]]
+        hosts = [host for host, node in change.cluster.nodes.items() if name in node.validation["active_resources"]]
         if len(hosts) > 1 and name not in change.state["resources"] and not change.state["maintenance_mode"]:
             yield name, hosts
 
 
 def _report_undeclared(change: ClusterChange, *, has_work: bool) -> str:
     """Return a note that lists the objects of the CIB that are not declared and stay, or ''."""
-    undeclared = change.cluster.validations[change.coordinator]["undeclared"]
+    undeclared = change.cluster.nodes[change.coordinator].validation["undeclared"]
     if not undeclared:
         return ""
     headline = "" if has_work else f"Nothing to do. {describe_cluster(change.cluster.states)}\n"
@@ -324,12 +328,12 @@ def _list_warnings(change: ClusterChange) -> Iterator[str]:
                 f"Remove them there, or replace these logins: {', '.join(foreign)}"
             )
     cluster = change.cluster
-    changes = {host: config["change"] for host, config in cluster.configs.items()}
+    changes = {host: node.config["change"] for host, node in cluster.nodes.items()}
     changing = [host for host, entry in changes.items() if entry["action"] != "none" or entry["service_changes"]]
-    for host, config in cluster.configs.items():
-        name = cluster.params[host]["node_name"]
-        host_name = cluster.states[host]["host_name"]
-        old_name = change.state["cib"]["nodes"].get(str(config["change"]["node_id"]), name)
+    for host, member in cluster.nodes.items():
+        name = member.params["node_name"]
+        host_name = member.state["host_name"]
+        old_name = change.state["cib"]["nodes"].get(str(member.config["change"]["node_id"]), name)
         if old_name != name and not change.config["values"]["reset_reason"]:
             yield f"{old_name} is renamed to {name}. Check that your fence devices and agents know the new name"
         if host_name != name and host in changing:
@@ -339,8 +343,8 @@ def _list_warnings(change: ClusterChange) -> Iterator[str]:
             )
     for name, hosts in _find_running_twice(change):
         yield f"{name} is active on {' and '.join(hosts)}. Pacemaker will stop it there, and start it on one node"
-    if disabled_hosts := [host for host in changing if not cluster.params[host]["enabled"]]:
+    if disabled_hosts := [host for host in changing if not cluster.nodes[host].params["enabled"]]:
         yield f"pacemaker_enabled is false: after a reboot, {' and '.join(disabled_hosts)} must be started by hand"
     for host in cluster.members:
-        if change.is_cold_start and host not in cluster.params:
+        if change.is_cold_start and host not in cluster.nodes:
             yield f"{host} is absent. The restarted cluster will fence it. Run this again when it is back"

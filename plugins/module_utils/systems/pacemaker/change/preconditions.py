@@ -37,12 +37,12 @@ class ClusterChange:
     @property
     def config(self) -> Config:
         """The rendered files of the coordinator, the host that changes the CIB."""
-        return self.cluster.configs[self.coordinator]
+        return self.cluster.nodes[self.coordinator].config
 
     @property
     def state(self) -> State:
         """The cluster, as the coordinator sees it."""
-        return self.cluster.states[self.coordinator]
+        return self.cluster.nodes[self.coordinator].state
 
     @cached_property
     def keys(self) -> Keys:
@@ -69,13 +69,13 @@ class ClusterChange:
 
     def list_node_ids(self, *, only_running: bool = False) -> list[int]:
         """Return the ids of the nodes in this run on which corosync runs, or will run."""
-        changes = [config["change"] for host, config in self.cluster.configs.items() if not self.has_no_vote(host)]
+        changes = [node.config["change"] for host, node in self.cluster.nodes.items() if not self.has_no_vote(host)]
         return [change["node_id"] for change in changes if not only_running or change["action"] != "start"]
 
     def has_no_vote(self, host: str) -> bool:
         """Return whether a member has no vote after this run: it is absent, or corosync was stopped by hand."""
         state = self.cluster.states.get(host)
-        return state is None or (self.cluster.values[host]["stays_stopped"] and not state["corosync"]["loaded"])
+        return state is None or (self.cluster.nodes[host].values["stays_stopped"] and not state["corosync"]["loaded"])
 
     def has_quorum(self, keys: Keys, node_ids: Collection[int], *, after_restart: bool = False) -> bool:
         """Return whether these nodes have quorum under a configuration, by the rules of votequorum(5)."""
@@ -95,10 +95,10 @@ def _check_services(change: ClusterChange) -> Iterator[Finding]:
 
     The role would start a second daemon, or could not stop the one that runs.
     """
-    for host, state in change.cluster.states.items():
+    for host, node in change.cluster.nodes.items():
         for service in ("corosync", "pacemaker"):
-            if state["running"] and not state["units"][service]["pid"]:
-                unit = change.cluster.params[host]["layout"]["services"][service]
+            if node.state["running"] and not node.state["units"][service]["pid"]:
+                unit = node.params["layout"]["services"][service]
                 yield gates.WRONG_UNIT_NAME.refuse(
                     "",
                     f"pacemaker_services.{service}: {service} runs on {host}, but not as {unit}",
@@ -114,12 +114,12 @@ def _check_manual_stops(change: ClusterChange) -> Iterator[Finding]:
     """
     cluster = change.cluster
     if change.is_cold_start:
-        stopped = [host for host, values in cluster.values.items() if values["stays_stopped"]]
+        stopped = [host for host, node in cluster.nodes.items() if node.values["stays_stopped"]]
         for host in stopped:
             yield gates.START_WITHOUT_MEMBER.refuse(
                 "",
                 f"This run starts the whole cluster, which would fence {host} or wait for it",
-                f"Start that node first. {host}: {cluster.states[host]['manual_stop']}",
+                f"Start that node first. {host}: {cluster.nodes[host].state['manual_stop']}",
                 subject=host,
             )
 
@@ -142,9 +142,10 @@ def _check_machines(change: ClusterChange) -> Iterator[Finding]:
     """Refuse a host with a missing address, the name of another node, or a foreign corosync.conf."""
     cluster = change.cluster
     nodes = index_nodes(change.keys)
-    for host, config in cluster.configs.items():
-        params = cluster.params[host]
-        state = cluster.states[host]
+    for host, node in cluster.nodes.items():
+        config = node.config
+        params = node.params
+        state = node.state
         binds_again = config["change"]["action"] == "start" or change.restarts_corosync
         for address in nodes[config["change"]["node_id"]].addresses.values():
             is_needed = binds_again or address not in state["corosync"]["loaded"].values()
@@ -170,11 +171,7 @@ def _check_machines(change: ClusterChange) -> Iterator[Finding]:
             )
         file = state["corosync"]["file"]
         is_foreign = not file["is_managed"] and (file["error"] or (file["keys"] and Machine(host, params, state).keys))
-        if (
-            is_foreign
-            and not cluster.values[host]["reset_reason"]
-            and not (params["replace_config"] or params["adopted"])
-        ):
+        if is_foreign and not node.values["reset_reason"] and not (params["replace_config"] or params["adopted"]):
             yield gates.FOREIGN_CLUSTER.refuse(
                 "",
                 f"{host}: a cluster runs here that this role did not make",
@@ -201,10 +198,12 @@ def _check_replacements(change: ClusterChange) -> Iterator[Finding]:
     for node in change.config["values"]["known_nodes"]:
         host = node["host"]
         name = node["name"]
-        if not (node["is_member"] and host in change.cluster.values and change.cluster.values[host]["is_replacement"]):
+        if not (
+            node["is_member"] and host in change.cluster.nodes and change.cluster.nodes[host].values["is_replacement"]
+        ):
             continue
         explanation = f"{host} has no files of this cluster, so it would replace the node {name}"
-        if change.is_online(name) and not change.cluster.states[host]["corosync"]["quorate"]:
+        if change.is_online(name) and not change.cluster.nodes[host].state["corosync"]["quorate"]:
             yield gates.OLD_MACHINE_MAY_RUN.refuse(
                 "", f"{explanation}, which is online", "Switch the old machine off first", subject=name
             )

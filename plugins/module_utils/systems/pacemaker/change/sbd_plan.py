@@ -39,7 +39,7 @@ def plan_sbd(cluster: PacemakerCluster, coordinator: str) -> SbdPlan:
     """Return what the run does about SBD. Raises ValidationError if the hosts disagree."""
     raise_errors(_check_agreement(cluster, coordinator))
     raise_errors(_check_paths(cluster, coordinator))
-    changes = {host: validation["sbd"] for host, validation in cluster.validations.items()}
+    changes = {host: node.validation["sbd"] for host, node in cluster.nodes.items()}
     plan = SbdPlan()
     _plan_disks(cluster, coordinator, plan)
     plan.restarts_cluster = any(
@@ -51,7 +51,7 @@ def plan_sbd(cluster: PacemakerCluster, coordinator: str) -> SbdPlan:
         plan.first_steps.append(Step(coordinator, action, "no node may count as fenced by SBD while that changes"))
     for host, change in changes.items():
         if change["files_differ"] or (change["reasons"] and _stays_up(cluster, host)):
-            action = "set up sbd" if cluster.configs[host]["sbd"] else "disable sbd, and remove its settings"
+            action = "set up sbd" if cluster.nodes[host].config["sbd"] else "disable sbd, and remove its settings"
             plan.last_steps.append(Step(host, action, shorten_reasons(change["reasons"]) or "its files differ"))
     plan.findings += _check_members(cluster, coordinator, plan)
     return plan
@@ -59,13 +59,16 @@ def plan_sbd(cluster: PacemakerCluster, coordinator: str) -> SbdPlan:
 
 def _stays_up(cluster: PacemakerCluster, host: str) -> bool:
     """Return whether corosync runs on a host, and does not stop there for another reason."""
-    return bool(cluster.states[host]["corosync"]["loaded"]) and cluster.configs[host]["change"]["action"] != "start"
+    return (
+        bool(cluster.nodes[host].state["corosync"]["loaded"])
+        and cluster.nodes[host].config["change"]["action"] != "start"
+    )
 
 
 def _check_agreement(cluster: PacemakerCluster, coordinator: str) -> Iterator[str]:
     descriptions = {}
-    for host, config in cluster.configs.items():
-        sbd = config["sbd"]
+    for host, node in cluster.nodes.items():
+        sbd = node.config["sbd"]
         descriptions[host] = f"{len(sbd['devices'])} disks and {sbd['watchdog_timeout']} s" if sbd else "no SBD"
     for host, description in descriptions.items():
         if description != descriptions[coordinator]:
@@ -77,9 +80,13 @@ def _check_agreement(cluster: PacemakerCluster, coordinator: str) -> Iterator[st
 
 def _check_paths(cluster: PacemakerCluster, coordinator: str) -> Iterator[str]:
     """The fence device of the role names the disks once, and any node may run it."""
-    if all(device["name"] != DISK_DEVICE for device in cluster.configs[coordinator]["configuration"]["fence_devices"]):
+    if all(
+        device["name"] != DISK_DEVICE for device in cluster.nodes[coordinator].config["configuration"]["fence_devices"]
+    ):
         return
-    paths = {host: ", ".join(config["sbd"]["devices"]) for host, config in cluster.configs.items() if config["sbd"]}
+    paths = {
+        host: ", ".join(node.config["sbd"]["devices"]) for host, node in cluster.nodes.items() if node.config["sbd"]
+    }
     for host, disks in paths.items():
         if disks != paths[coordinator]:
             yield (
@@ -89,16 +96,16 @@ def _check_paths(cluster: PacemakerCluster, coordinator: str) -> Iterator[str]:
 
 
 def _check_members(cluster: PacemakerCluster, coordinator: str, plan: SbdPlan) -> Iterator[Finding]:
-    change = cluster.validations[coordinator]["sbd"]
+    change = cluster.nodes[coordinator].validation["sbd"]
     # A stopped node that has the right files only starts.
     is_for_all = plan.blank_disks or plan.outdated_disks or (change["reasons"] and change["files_differ"])
     for host in cluster.members:
-        if is_for_all and host not in cluster.configs:
+        if is_for_all and host not in cluster.nodes:
             text = f"{host} is absent, and would miss this change of SBD"
             yield gates.SBD_CHANGE_UNSAFE.refuse(
                 "", text, "Bring it back first, or remove it from the group", subject=host
             )
-    if change["withdrawn_ids"] and not cluster.states[coordinator]["running"]:
+    if change["withdrawn_ids"] and not cluster.nodes[coordinator].state["running"]:
         yield gates.SBD_CHANGE_UNSAFE.refuse(
             "",
             f"{', '.join(change['withdrawn_ids'])} must leave the CIB before SBD changes, but Pacemaker is stopped",
@@ -122,7 +129,7 @@ def check_quorum_stays(
         findings.append(gates.SBD_CHANGE_UNSAFE.refuse("", text, "Add fewer nodes at a time"))
     node_ids = change.list_node_ids()
     for host, services in restarts.items():
-        others = set(node_ids) - {change.cluster.configs[host]["change"]["node_id"]}
+        others = set(node_ids) - {change.cluster.nodes[host].config["change"]["node_id"]}
         if "corosync" in services and others and not change.has_quorum(change.keys, others):
             text = f"The other nodes have no quorum while {host} restarts, and SBD would reset them"
             findings.append(gates.SBD_CHANGE_UNSAFE.refuse("", text, "Add a vote or a disk first", subject=host))
@@ -140,12 +147,12 @@ def refuse_stops_without_disks(cluster: PacemakerCluster, hosts: Collection[str]
 
 
 def _plan_disks(cluster: PacemakerCluster, coordinator: str, plan: SbdPlan) -> None:
-    sbd = cluster.configs[coordinator]["sbd"]
+    sbd = cluster.nodes[coordinator].config["sbd"]
     if sbd is None:
         return
     timeout = sbd["watchdog_timeout"]
-    disks = {host: validation["sbd"]["disks"] for host, validation in cluster.validations.items()}
-    values = cluster.values[coordinator]
+    disks = {host: node.validation["sbd"]["disks"] for host, node in cluster.nodes.items()}
+    values = cluster.nodes[coordinator].values
     names = {name.lower() for name in (node["name"] for node in (*values["nodes"], *values["known_nodes"]))}
     for position, views in enumerate(zip(*disks.values())):
         by_host = dict(zip(disks, views))

@@ -95,15 +95,17 @@ class Identity:
 
 def get_node_name(cluster: PacemakerCluster, host: str) -> str:
     """Return the name that a host of the inventory is to have in the cluster."""
-    if host in cluster.params:
-        return cluster.params[host]["node_name"]
+    if host in cluster.nodes:
+        return cluster.nodes[host].params["node_name"]
     return str(cluster.inventory.get(host, {}).get("node_name") or host)
 
 
 def identify_cluster(cluster: PacemakerCluster) -> Identity:
     """Return the cluster that the machines know. Raises ValidationError for leftovers that may not be set aside."""
     machines = [
-        Machine(host, cluster.params[host], cluster.states[host]) for host in cluster.members if host in cluster.params
+        Machine(host, cluster.nodes[host].params, cluster.nodes[host].state)
+        for host in cluster.members
+        if host in cluster.nodes
     ]
     cluster_machines = _select_cluster_machines(cluster, machines)
     node_ids = (

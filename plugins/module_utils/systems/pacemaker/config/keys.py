@@ -59,11 +59,11 @@ def _decode(text: str) -> bytes:
 
 def choose_keys(cluster: PacemakerCluster, identity: Identity) -> list[SharedKey]:
     """Return each key: the declared one, or that of the members, or a random one."""
-    old_members = [host for host in cluster.params if host in identity.node_ids and host not in identity.replacements]
+    old_members = [host for host in cluster.nodes if host in identity.node_ids and host not in identity.replacements]
     keys = []
     for path, kind in KEY_KINDS.items():
-        declared = cluster.params[identity.coordinator][kind.variable]
-        by_host = {host: params["current_keys"][path] for host, params in cluster.params.items()}
+        declared = cluster.nodes[identity.coordinator].params[kind.variable]
+        by_host = {host: node.params["current_keys"][path] for host, node in cluster.nodes.items()}
         of_members = [by_host[host] for host in old_members]
         present = list(filter(None, of_members)) or list(filter(None, by_host.values()))
         if declared:
@@ -93,15 +93,16 @@ def select_needed_keys(
 
 def _find_chosen_key(cluster: PacemakerCluster, host: str, path: str) -> str:
     """Return the key of a host, unless it seems to come from the package, and no resource uses it."""
-    key = cluster.params[host]["current_keys"][path]
+    node = cluster.nodes[host]
+    key = node.params["current_keys"][path]
     is_like_package = path == REMOTE_KEY_PATH and len(_decode(key)) == _PACKAGE_KEY_BYTES
-    return "" if is_like_package and not cluster.states[host]["cib"]["uses_remote_key"] else key
+    return "" if is_like_package and not node.state["cib"]["uses_remote_key"] else key
 
 
 def refuse_replaced_keys(cluster: PacemakerCluster) -> Iterator[Finding]:
     """Yield a finding for each host that has another key than the one that it would get."""
-    for host, config in cluster.configs.items():
-        for key in config["keys"]:
+    for host, node in cluster.nodes.items():
+        for key in node.config["keys"]:
             variable = f"pacemaker_{KEY_KINDS[key['path']].variable}"
             if _find_chosen_key(cluster, host, key["path"]) not in ("", key["content"]):
                 source = variable if key["source"] == "variable" else "that of the other members"

@@ -27,7 +27,7 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
     """Return the values of each host. Raises ValidationError."""
     identity = identify_cluster(cluster)
     raise_errors(_check_shared_variables(cluster, identity.coordinator))
-    params = cluster.params[identity.coordinator]
+    params = cluster.nodes[identity.coordinator].params
     known_nodes = _list_known_nodes(cluster, identity)
     nodes = [_describe_node(cluster, identity, host) for host in cluster.members]
     _assign_free_ids(nodes, known_nodes)
@@ -44,14 +44,14 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
             nodes=nodes,
             known_nodes=known_nodes,
             coordinator=identity.coordinator,
-            is_cluster_quorate=cluster.states[identity.coordinator]["corosync"]["quorate"],
+            is_cluster_quorate=cluster.nodes[identity.coordinator].state["corosync"]["quorate"],
             is_key_loaded=is_key_loaded(cluster, host),
             present_nodes=[node["name"] for node in present],
-            is_pcsd_stopped="pcsd" in cluster.states[host]["stopped_helpers"],
+            is_pcsd_stopped="pcsd" in cluster.nodes[host].state["stopped_helpers"],
             pcs_nodes=[
-                node["name"] for node in present if "pcsd" not in cluster.states[node["host"]]["stopped_helpers"]
+                node["name"] for node in present if "pcsd" not in cluster.nodes[node["host"]].state["stopped_helpers"]
             ],
-            pcsd_nodes=[node["name"] for node in present if cluster.states[node["host"]]["units"]["pcsd"]["pid"]],
+            pcsd_nodes=[node["name"] for node in present if cluster.nodes[node["host"]].state["units"]["pcsd"]["pid"]],
             authkey=authkey,
             hacluster_password=password,
             keys=keys,
@@ -61,25 +61,25 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
             stays_stopped=host in stopped,
         )
         for host in cluster.members
-        if host in cluster.params
+        if host in cluster.nodes
     }
 
 
 def is_key_loaded(cluster: PacemakerCluster, host: str) -> bool:
     """A file that is newer than corosync has its key if a node that has loaded the same bytes hears this one."""
-    name = get_own_name(cluster.states[host])
-    key = cluster.params[host]["current_authkey"]
+    name = get_own_name(cluster.nodes[host].state)
+    key = cluster.nodes[host].params["current_authkey"]
     return any(
-        other == host or (name in state["nodes"] and state["nodes"][name]["online"])
-        for other, state in cluster.states.items()
-        if state["corosync"]["is_key_loaded"] and cluster.params[other]["current_authkey"] == key
+        other == host or (name in node.state["nodes"] and node.state["nodes"][name]["online"])
+        for other, node in cluster.nodes.items()
+        if node.state["corosync"]["is_key_loaded"] and node.params["current_authkey"] == key
     )
 
 
 def _check_shared_variables(cluster: PacemakerCluster, coordinator: str) -> Iterator[str]:
     for name in _SHARED_VARIABLES:
-        for host, params in cluster.params.items():
-            if params.get(name) != cluster.params[coordinator].get(name):
+        for host, node in cluster.nodes.items():
+            if node.params.get(name) != cluster.nodes[coordinator].params.get(name):
                 yield f"pacemaker_{name}: differs between {coordinator} and {host}. Set it once, in group_vars"
 
 
@@ -87,7 +87,7 @@ def _list_known_nodes(cluster: PacemakerCluster, identity: Identity) -> list[Kno
     """Return the nodes of corosync, and those that only the CIB still has after an interrupted removal."""
     names = {node_id: node.name for node_id, node in identity.nodes.items()}
     if names:
-        in_cib = cluster.states[identity.coordinator]["cib"]["nodes"]
+        in_cib = cluster.nodes[identity.coordinator].state["cib"]["nodes"]
         names = {**{int(node_id): name for node_id, name in in_cib.items()}, **names}
     members = {node_id: host for host, node_id in identity.node_ids.items()}
     other_hosts = {get_node_name(cluster, host): host for host in cluster.inventory if host not in cluster.members}
@@ -106,8 +106,8 @@ def _describe_node(cluster: PacemakerCluster, identity: Identity, host: str) -> 
     """
     name = get_node_name(cluster, host)
     known_id = max(0, identity.node_ids.get(host, 0))
-    if host in cluster.params:
-        params = cluster.params[host]
+    if host in cluster.nodes:
+        params = cluster.nodes[host].params
         node_id = params["node_id"] or known_id
         return NodeValues(host=host, name=name, id=node_id, addresses=params["addresses"], votes=params["votes"])
     if not identity.nodes:

@@ -60,19 +60,19 @@ def plan_move(cluster: PacemakerCluster) -> Plan:
     host = cluster.request.node
     _read_nodes(cluster).require_ready(host)
     outcome = f"{host} serves {cluster.request.resource or 'all resources that can move'}."
-    return _plan_operation(cluster, "move", cluster.states[host]["prediction"]["resources"], outcome)
+    return _plan_operation(cluster, "move", cluster.nodes[host].state["prediction"]["resources"], outcome)
 
 
 def plan_restart(cluster: PacemakerCluster) -> Plan:
     """Restart corosync and Pacemaker on one node at a time. A Pacemaker that stops hands over by itself."""
     order = _read_nodes(cluster).order_restarts(cluster.request.node)
-    order.sort(key=lambda host: bool(list_promoted(cluster.states[host], get_own_name(cluster.states[host]))))
-    changes = {host: cluster.configs[host]["change"]["reasons"] for host in order}
+    order.sort(key=lambda host: bool(list_promoted(cluster.nodes[host].state, get_own_name(cluster.nodes[host].state))))
+    changes = {host: cluster.nodes[host].config["change"]["reasons"] for host in order}
     vip_verbs.require_no_pending_changes(_SYSTEM, changes)
     findings = [finding for host in order for finding in _check_quorum_without(cluster, host)]
     require_acceptance([*findings, *refuse_stops_without_disks(cluster, order)], cluster.request.acceptance)
-    expected = _build_expected(cluster.states[order[0]])
-    has_primary = any(clone["promoted"] for clone in cluster.states[order[0]]["clones"].values())
+    expected = _build_expected(cluster.nodes[order[0]].state)
+    has_primary = any(clone["promoted"] for clone in cluster.nodes[order[0]].state["clones"].values())
     turn = {"expected": expected, "needs_replica": has_primary and gates.is_replica_needed(cluster.request.acceptance)}
     return Plan(
         steps=[_build_step(cluster, host) for host in order],
@@ -87,19 +87,15 @@ def plan_rotate(cluster: PacemakerCluster) -> Plan:
     # An interrupted rotation may have stopped all nodes.
     if not any(state["cib"]["in_run_maintenance"] for state in cluster.states.values()):
         vip_verbs.require_cluster(_SYSTEM, cluster.states)
-    vip_verbs.require_no_pending_changes(
-        _SYSTEM, {host: _list_other_changes(cluster, host) for host in cluster.configs}
-    )
+    vip_verbs.require_no_pending_changes(_SYSTEM, {host: _list_other_changes(cluster, host) for host in cluster.nodes})
     plan = plan_change(cluster)
     params = cluster.shared_params
     hosts = cast(Details, plan.details)["hosts"]
     changed = {
-        "key": any(
-            entry["current_authkey"] != cluster.values[host]["authkey"] for host, entry in cluster.params.items()
-        ),
+        "key": any(node.params["current_authkey"] != node.values["authkey"] for node in cluster.nodes.values()),
         "tokens of pcs": bool(hosts["pcs"]),
         f"password of {params['layout']['user']}": any(
-            validation["new_password"] for validation in cluster.validations.values()
+            node.validation["new_password"] for node in cluster.nodes.values()
         ),
         "certificate": bool(hosts["certificate"]),
     }
@@ -107,7 +103,7 @@ def plan_rotate(cluster: PacemakerCluster) -> Plan:
     if "key" in params["rotates"] and not changed["key"]:
         outcome += " To replace the key, change pacemaker_authkey first."
     consent = ""
-    if any(_has_new_password(cluster, host) for host in cluster.configs):
+    if any(_has_new_password(cluster, host) for host in cluster.nodes):
         consent = f"{params['layout']['user']} can have only one password. Logins to pcsd with the former one will fail"
     return dataclasses.replace(plan, report="", consent=consent, outcome=outcome)
 
@@ -132,7 +128,7 @@ def _read_nodes(cluster: PacemakerCluster) -> Nodes:
 def _plan_operation(cluster: PacemakerCluster, action: str, resources: list[str], outcome: str) -> Plan:
     """Return the plan that runs the module pacemaker_node once for each of ``resources``; '' stands for the node."""
     host = cluster.request.node
-    state = cluster.states[host]
+    state = cluster.nodes[host].state
     step = _build_step(cluster, host)
     plan = Plan(expected=dict.fromkeys(cluster.states, _build_expected(state)), outcome=outcome)
     turns = [
@@ -144,7 +140,7 @@ def _plan_operation(cluster: PacemakerCluster, action: str, resources: list[str]
 
 def _build_step(cluster: PacemakerCluster, host: str) -> Step:
     """Return the step of a host. Raises ValidationError if the prediction speaks against it."""
-    state = cluster.states[host]
+    state = cluster.nodes[host].state
     verb = cluster.request.verb
     prediction = state["prediction"]
     refusals = [gates.NO_HAND_OVER.refuse("", error, "") for error in prediction["errors"]]
@@ -175,15 +171,16 @@ def _check_quorum_without(cluster: PacemakerCluster, host: str) -> list[Finding]
 
 
 def _has_new_password(cluster: PacemakerCluster, host: str) -> bool:
-    return cluster.validations[host]["new_password"] == "declared"  # noqa: S105 - a kind, no secret
+    return cluster.nodes[host].validation["new_password"] == "declared"  # noqa: S105 - a kind, no secret
 
 
 def _list_other_changes(cluster: PacemakerCluster, host: str) -> list[str]:
     """Return what the plan of the main playbook would change on a host, beside the secrets to rotate."""
-    params = cluster.params[host]
-    validation = cluster.validations[host]
-    has_new_key = params["current_authkey"] != cluster.values[host]["authkey"]
-    config = cluster.configs[host]
+    node = cluster.nodes[host]
+    params = node.params
+    validation = node.validation
+    has_new_key = params["current_authkey"] != node.values["authkey"]
+    config = node.config
     # A newer collection brings newer agents, which need no restart.
     paths = [*(entry["path"][0] for entry in config["agents"]), *(file["path"] for file in config["drop_ins"])]
     headers = tuple(f"--- {path}\n" for path in paths)
@@ -192,7 +189,7 @@ def _list_other_changes(cluster: PacemakerCluster, host: str) -> list[str]:
         "the configuration differs": diffs or validation["cib_changes"],
         "packages have to be installed": validation["missing_packages"] or validation["upgrades"],
         "SBD has to restart": validation["sbd"]["reasons"],
-        "the members change": config["change"]["removed_nodes"] or cluster.values[host]["reset_reason"],
+        "the members change": config["change"]["removed_nodes"] or node.values["reset_reason"],
         "the key changes": has_new_key and "key" not in params["rotates"],
         "the password changes": _has_new_password(cluster, host) and "password" not in params["rotates"],
     }

@@ -21,14 +21,16 @@ def check_configs(cluster: RedisCluster) -> list[str]:
     """Check the rendered files of all hosts. Raises ValidationError. The node checks included files, in validate."""
     raise_errors(check_foreign(cluster))
     errors: dict[str, list[str]] = {}
-    for host, node in cluster.configs.items():
-        errors[host] = [error for instance in node["instances"] for error in check_instance(node, instance)]
-        if not cluster.params[host]["state"]:
+    for host, node in cluster.nodes.items():
+        errors[host] = [
+            error for instance in node.config["instances"] for error in check_instance(node.config, instance)
+        ]
+        if not node.params["state"]:
             errors[host] += _check_node_memory(cluster, host)
     messages = group_by_message(errors)
     if cluster.shared_params["mode"] == "cluster":
         messages += _check_shared_commands(cluster)
-        messages += _check_loopback_addresses({host: node["address"] for host, node in cluster.configs.items()})
+        messages += _check_loopback_addresses({host: node.config["address"] for host, node in cluster.nodes.items()})
     raise_errors(messages)
     return []
 
@@ -45,14 +47,15 @@ def _check_loopback_addresses(addresses: Mapping[str, str]) -> list[str]:
 
 def _check_node_memory(cluster: RedisCluster, host: str) -> list[str]:
     """Return an error if the maxmemory of all instances of a host does not fit into its memory."""
-    files = [instance["config"] for instance in cluster.configs[host]["instances"]]
+    node = cluster.nodes[host]
+    files = [instance["config"] for instance in node.config["instances"]]
     configs = [parse_config(file["text"]) for file in files]
     try:
         needed_bytes = sum(memory.parse_size(config.get("maxmemory", "0")) for config in configs)
     except ValueError:  # config-invalid reports it
         return []
-    available = cluster.states[host]["memory"]
-    percent = cluster.params[host]["memory_percent"]
+    available = node.state["memory"]
+    percent = node.params["memory_percent"]
     return [
         f"{format_location(files[0], configs[0].make_error('maxmemory', error).line)}: {error}"
         for error in memory.check_total_memory(available["bytes"], available["source"], percent, needed_bytes)
@@ -63,13 +66,13 @@ def _check_shared_commands(cluster: RedisCluster) -> list[str]:
     """Return an error for each command that the role sends to all instances, and that they rename differently."""
     configs = {
         f"{host}:{instance['port']}": parse_config(instance["config"]["text"], instance["config"]["path"])
-        for host, node in cluster.configs.items()
-        for instance in node["instances"]
+        for host, node in cluster.nodes.items()
+        for instance in node.config["instances"]
     }
     first_name, first = next(iter(configs.items()), ("", Config()))
     errors = []
-    for host, node in cluster.configs.items():
-        for instance in node["instances"]:
+    for host, node in cluster.nodes.items():
+        for instance in node.config["instances"]:
             config = configs[f"{host}:{instance['port']}"]
             differing = [
                 make_rename_error(

@@ -62,9 +62,9 @@ class PlannedInstance:
 def list_instances(cluster: RedisCluster) -> list[PlannedInstance]:
     """Return the instances whose files this run manages."""
     return [
-        PlannedInstance(host, int(port), cluster.states[host]["instances"][port], instance, validation["server"])
-        for host, validation in cluster.validations.items()
-        for port, instance in validation["instances"].items()
+        PlannedInstance(host, int(port), node.state["instances"][port], instance, node.validation["server"])
+        for host, node in cluster.nodes.items()
+        for port, instance in node.validation["instances"].items()
     ]
 
 
@@ -75,8 +75,8 @@ def has_failover(params: Params) -> bool:
 
 def has_members_down(cluster: RedisCluster) -> bool:
     """Return whether the run goes on without an absent member, or an instance that was stopped by hand."""
-    coordinator = cluster.values[cluster.shared_params["host"]]["coordinator"]
-    return any(node["is_down"] for node in cluster.values[coordinator]["connection"]["nodes"])
+    coordinator = cluster.nodes[cluster.shared_params["host"]].values["coordinator"]
+    return any(node["is_down"] for node in cluster.nodes[coordinator].values["connection"]["nodes"])
 
 
 def needs_snapshot(cluster: RedisCluster, instance: PlannedInstance) -> bool:
@@ -96,7 +96,7 @@ def find_clones(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> 
     """
 
     def rank_original(instance: PlannedInstance) -> tuple[bool, bool]:
-        has_moved = instance.validation["known_address"] != cluster.params[instance.host]["address"]
+        has_moved = instance.validation["known_address"] != cluster.nodes[instance.host].params["address"]
         return has_moved, instance.action == "start"
 
     originals: dict[str, str] = {}
@@ -115,7 +115,7 @@ def check_starts(cluster: RedisCluster, instances: Sequence[PlannedInstance]) ->
     holders = []
     for instance in instances:
         if data := instance.validation["data"]:
-            params = cluster.params[instance.host]
+            params = cluster.nodes[instance.host].params
             is_stopped = data["is_stopped"]
             holders.append(
                 DataHolder(
@@ -200,7 +200,7 @@ def ask_for_repairs(params: Params) -> list[Finding]:
 
 def _check_topology(cluster: RedisCluster, instances: Sequence[PlannedInstance], preview: Preview) -> list[Finding]:
     is_running = any(state["running"] for state in cluster.states.values())
-    stopped = [f"{host}:{port}" for host, values in cluster.values.items() for port in values["left_stopped"]]
+    stopped = [f"{host}:{port}" for host, node in cluster.nodes.items() for port in node.values["left_stopped"]]
     # In an outage the cluster may look different after the starts, so the repair decides then.
     is_final = is_running and not list_cluster_findings(cluster.states)
     errors = []
@@ -216,7 +216,9 @@ def _check_topology(cluster: RedisCluster, instances: Sequence[PlannedInstance],
         # The module does not see this. So a move is refused here even after an outage; a mere repair is not.
         for text in list_overfilled(list_spaces(cluster, "{}:{}".format), preview["growth"]):
             finding = refusals.TARGET_LACKS_MEMORY.refuse("", text, "Make room there, or delete keys")
-            may_move = cluster.values[cluster.shared_params["host"]]["goal"]["allow_data_move"] and preview["moves"]
+            may_move = (
+                cluster.nodes[cluster.shared_params["host"]].values["goal"]["allow_data_move"] and preview["moves"]
+            )
             findings.append(finding if is_final or may_move else replace(finding, refusal="never"))
     return findings + _check_data_move(cluster, preview, is_final=is_final)
 
@@ -224,9 +226,9 @@ def _check_topology(cluster: RedisCluster, instances: Sequence[PlannedInstance],
 def _check_memory(cluster: RedisCluster, preview: Preview) -> list[Finding]:
     """An instance gets the ``maxmemory`` of its new file before any key moves."""
     limits = dict(preview["limits"])
-    for host, node in cluster.configs.items():
-        if node["manages_instances"] and preview["needs"]:
-            for instance in node["instances"]:
+    for host, node in cluster.nodes.items():
+        if node.config["manages_instances"] and preview["needs"]:
+            for instance in node.config["instances"]:
                 with contextlib.suppress(ValueError):  # config-invalid reports it
                     size = parse_config(instance["config"]["text"]).get("maxmemory", "0")
                     limits[f"{host}:{instance['port']}"] = parse_size(size)
@@ -246,7 +248,7 @@ def _check_data_move(cluster: RedisCluster, preview: Preview, *, is_final: bool)
     if preview["moves"]:
         text = f"the inventory asks to {'; '.join(preview['moves'])}"
         findings.append(refusals.DATA_MOVE.refuse("", text, "The keys move with their slots"))
-    if is_final or cluster.values[cluster.shared_params["host"]]["goal"]["allow_data_move"]:
+    if is_final or cluster.nodes[cluster.shared_params["host"]].values["goal"]["allow_data_move"]:
         return findings
     return [replace(finding, refusal="never") for finding in findings]
 
@@ -335,9 +337,9 @@ def _check_tls_ports(cluster: RedisCluster) -> list[Finding]:
             "Keep redis_cluster_tls_port_offset as it was. To move TLS to another port, keep this one open yourself",
             subject=str(instance["tls_port"]),
         )
-        for host, params in cluster.params.items()
-        for port, instance in cluster.states[host]["instances"].items()
-        if instance["tls_port"] not in (0, int(port), int(port) + params["tls_port_offset"])
+        for host, node in cluster.nodes.items()
+        for port, instance in node.state["instances"].items()
+        if instance["tls_port"] not in (0, int(port), int(port) + node.params["tls_port_offset"])
     ]
 
 

@@ -8,19 +8,20 @@ No gate stands before starts and repairs, so that a run can end an outage.
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import TypedDict
 
 from ....catalogue.finding import Finding
 from ....pipeline.endings import refuse_endings
 from ....pipeline.errors import shorten_reasons
-from ....pipeline.plan import Plan, Step, Turn, add_packages
+from ....pipeline.phases import RemoveSecrets, SharedPhase, Wait
+from ....pipeline.plan import BasePhase, Plan, Row, Step, Turn, add_packages
+from ....pipeline.types import Arguments
 from ..config.module_options import Connection
 from ..config.passwords import ADVISE_REVOKE, NO_PASSWORD
 from ..rules.spread import MAJORITY
 from ..rules.views import list_cluster_findings
-from ..types import Preparation, Preview, RedisCluster, State, TlsSwitch
+from ..types import Preview, RedisCluster, RedisNode, State
 from . import refusals
 from .effects import describe_effects
 from .gates import (
@@ -36,110 +37,84 @@ from .gates import (
     needs_snapshot,
 )
 from .instance.formats import identify_format
-from .starts import StartPlan
+from .phases import Apply, Build, Failover, Instances, Phase, Restart, Spread, SupportFiles, SwitchTls, Topology
+from .starts import TAKE_OVER, StartPlan
 
-
-class Details(TypedDict, total=False):
-    """The values of the plan that the role's task files read."""
-
-    coordinator: str
-    #: host -> port -> start, reset, reload or restart
-    actions: dict[str, dict[str, str]]
-    #: the same, for the instances that wait until the replicas in ``promoted`` (host -> ports) have taken over
-    deferred_actions: dict[str, dict[str, str]]
-    promoted: dict[str, list[int]]
-    #: host -> port -> what is done with its files before its start
-    preparations: dict[str, dict[str, list[Preparation]]]
-    #: host -> the ports whose data is copied before the starts
-    backed_up: dict[str, list[int]]
-    #: host -> the ports to take a snapshot of
-    snapshots: dict[str, list[int]]
-    #: host -> the ports to stop for good
-    retired: dict[str, list[int]]
-    #: HOST:PORT of the instances that start without data
-    new: list[str]
-    #: how to undo the change
-    rollback: str
-    tls_switches: dict[str, TlsSwitch]
-    #: the host and the port from which TLS is switched
-    tls_host: str
-    tls_port: int
-    #: whether the run goes on to the restarts if the topology cannot be repaired
-    tolerates_failed_repair: bool
-    #: the instances for which the plan shows a loss of keys. The change of the topology makes no other
-    planned_losses: list[str]
-    #: whether any host has such a step
-    writes_support_files: bool
-    writes_password: bool
-    copies_data: bool
-    applies: bool
-    promotes: bool
-    changes_topology: bool
-    retires: bool
-    spreads: bool
+_REPAIR = Row("cluster", "repair", "if that is needed then")
 
 
 def plan_change(cluster: RedisCluster) -> Plan:
     """Return what the run does, with all that the gates object to."""
     params = cluster.shared_params
-    coordinator = cluster.values[params["host"]]["coordinator"]
     instances = list_instances(cluster)
-    preview = cluster.validations[coordinator]["preview"]
+    preview = get_coordinator(cluster).validation["preview"]
     starts = check_starts(cluster, instances)
     findings = check_change(cluster, instances, preview, starts)
-    package_steps, support_steps = _plan_install(cluster)
-    steps: list[Step] = []
-    details = Details(coordinator=coordinator, writes_support_files=bool(support_steps), changes_topology=False)
-    report = _plan_snapshots(cluster, instances, steps, details)
-    writers = [host for host, validation in cluster.validations.items() if validation["writes_password"]]
-    details["writes_password"] = bool(writers)
-    steps += [Step(host, "write the password file", "it is missing, or differs") for host in writers]
-    _plan_tls_switch(instances, steps, details)
-    _plan_starts_and_reloads(cluster, instances, starts, steps, details)
 
     # Replicas first: an old server cannot follow a new one.
     restarts = [instance for instance in instances if instance.action == "restart"]
     restarts.sort(key=lambda instance: instance.state["is_master"])
-    details["retired"] = _find_retired_ports(cluster)
-    retired = [f"{host}:{port}" for host, ports in details["retired"].items() for port in ports]
     is_healthy = not (preview["cluster_problems"] or _has_problems(cluster))
     is_forced = bool(restarts) and not is_healthy and is_accepted(cluster, refusals.RESTART_WHILE_UNHEALTHY)
-    details["tolerates_failed_repair"] = is_forced
     if restarts and not is_healthy:
         findings.append(_describe_unhealthy_restart(is_forced=is_forced))
     if preview["majority"]:
         # A run leaves the masters where a failover or an operator has put them.
         findings.append(MAJORITY.complete(Finding("", preview["majority"], refusal="never")))
-    if params["mode"] == "cluster":
-        # The preview takes an instance that does not listen on its wanted port for a new one.
-        is_known = not any(instance.validation["tls_switch"] or instance.starts_with_data for instance in instances)
-        details["planned_losses"] = preview["losses"] if is_known else []
-        steps += _describe_preview(preview) if is_known else [Step("cluster", "repair", "if that is needed then")]
-        details["changes_topology"] = bool(steps or restarts or retired or preview["errors"] or not is_healthy)
-    steps += [step for instance in restarts for step in _describe_turn(cluster, instance)]
-    steps += [Step(name, "stop", "it leaves", "its connections end") for name in retired]
-    details["retires"] = bool(retired)
-    details["new"] = [
-        instance.name for instance in instances if instance.action == "start" and not instance.starts_with_data
+
+    # The preview takes an instance that does not listen on its wanted port for a new one.
+    is_known = not any(instance.validation["tls_switch"] or instance.starts_with_data for instance in instances)
+    topology = describe_topology(cluster, preview["losses"] if is_known else [], tolerates_failure=is_forced)
+    snapshots, report = _plan_snapshots(cluster, instances)
+    steps = [
+        *snapshots,
+        *_plan_password(cluster),
+        *_plan_tls_switch(instances),
+        *_plan_starts_and_reloads(cluster, instances, starts, topology),
     ]
-    spread_steps = _plan_spread(cluster, instances, details["new"])
-    steps += spread_steps
-    details["spreads"] = bool(spread_steps)
-    if steps or details["changes_topology"]:
+    retirements = list(_plan_retirements(cluster))
+    if params["mode"] == "cluster":
+        rows = _describe_preview(preview) if is_known else [_REPAIR]
+        if not rows and (steps or retirements or preview["errors"] or not is_healthy):
+            rows = [_REPAIR]
+        steps += [make_step(Phase.TOPOLOGY, get_coordinator(cluster).host, row, topology) for row in rows]
+    steps += [step for instance in restarts for step in _plan_turn(cluster, instance, is_forced=is_forced)]
+    steps += [*retirements, *_plan_spread(cluster, instances)]
+    if steps:
         findings += ask_for_repairs(params)
     return Plan(
-        install_steps=[*package_steps, *support_steps],
-        package_steps=package_steps,
-        steps=steps,
-        has_unlisted_work=details["changes_topology"],
-        turns=[_plan_turn(cluster, instance, is_forced=is_forced) for instance in restarts],
-        details=details,
+        steps=[*_plan_server(cluster), *_plan_support_files(cluster), *steps],
         findings=[*findings, *_check_endings(cluster)],
-        new_hosts=[host for host, state in cluster.states.items() if _is_new(state)],
+        new_hosts=[host for host, node in cluster.nodes.items() if _is_new(node.state)],
         warnings=_list_warnings(cluster, preview, is_healthy=is_healthy),
         possible_refusals=[f"The run stops if this is still so after the starts: {text}" for text in preview["errors"]],
         report=report,
         expected=build_expected(cluster),
+    )
+
+
+def get_coordinator(cluster: RedisCluster) -> RedisNode:
+    """Return the node that changes the topology."""
+    return cluster.nodes[next(iter(cluster.nodes.values())).values["coordinator"]]
+
+
+def make_step(phase: BasePhase, host: str, row: Row, arguments: Arguments, turn: Turn | None = None) -> Step:
+    """Return a step whose row names an instance or the cluster, and not its host."""
+    return Step(phase, host, row.action, row.reason, row.clients, row.node, arguments, turn)
+
+
+def describe_topology(
+    cluster: RedisCluster, losses: Sequence[str] = (), *, tolerates_failure: bool = False
+) -> Topology:
+    """Return the arguments of the phase topology."""
+    params = get_coordinator(cluster).params
+    return Topology(
+        planned_losses=list(losses),
+        tolerates_failure=tolerates_failure,
+        batch_keys=params["move_batch"],
+        pause_ms=params["move_pause"],
+        progress_file=f"{params['layout']['runtime_dir']}/progress.json",
+        keep_dir=f"{params['data_dir']}/discarded",
     )
 
 
@@ -149,7 +124,8 @@ def _check_endings(cluster: RedisCluster) -> list[Finding]:
         f"{host}:{port}"
         for host, ports in _find_retired_ports(cluster).items()
         for port in ports
-        if cluster.params[host]["mode"] != "cluster" and cluster.states[host]["other_instances"][str(port)]["running"]
+        if cluster.nodes[host].params["mode"] != "cluster"
+        and cluster.nodes[host].state["other_instances"][str(port)]["running"]
     ]
     return refuse_endings("redis_cluster_leaving", names)
 
@@ -180,29 +156,47 @@ def _describe_unhealthy_restart(*, is_forced: bool) -> Finding:
 
 def build_expected(cluster: RedisCluster) -> dict[str, Connection]:
     """Return ``Plan.expected``."""
-    return {host: values["connection"] for host, values in cluster.values.items()}
+    return {host: node.values["connection"] for host, node in cluster.nodes.items()}
 
 
-def _plan_install(cluster: RedisCluster) -> tuple[list[Step], list[Step]]:
-    """Return the steps that install the server, and those that write the support files."""
-    installs = []
-    preparations = []
-    for host, validation in cluster.validations.items():
-        if not validation["is_installed"]:
-            reason = add_packages("it is not installed", cluster.configs[host]["server"]["packages"])
-            installs.append(Step(host, f"install {validation['server']}", reason))
-        if validation["support_files"]:
-            preparations.append(Step(host, "write support files", shorten_reasons(validation["support_files"])))
-        if validation["disables_package_unit"]:
-            unit = cluster.configs[host]["server"]["package_unit"]
-            preparations.append(Step(host, f"disable {unit}", "it would start at boot"))
-    return installs, preparations
+def _plan_server(cluster: RedisCluster) -> Iterator[Step]:
+    """Yield the steps that install the server, from packages or from its source."""
+    for host, node in cluster.nodes.items():
+        if node.validation["is_installed"]:
+            continue
+        action = f"install {node.validation['server']}"
+        reason = add_packages("it is not installed", node.config["server"]["packages"])
+        if source := node.params["source"]:
+            name = f"{node.params['flavour']}-{source['version']}"
+            build = Build(
+                url=source["url"],
+                checksum=source["checksum"],
+                directory=f"/usr/local/src/steadfast-{name}",
+                prefix=f"{node.params['source_prefix']}/{name}",
+            )
+            yield Step(Phase.BUILD, host, action, reason, arguments=build)
+            continue
+        yield Step(Phase.PACKAGES, host, action, reason)
+        # A service that was enabled before a change of the version is not ours.
+        if not node.validation["is_package_unit_enabled"]:
+            yield Step(Phase.DISABLE_NEW_SERVICE, host, action, reason)
 
 
-def _plan_snapshots(
-    cluster: RedisCluster, instances: Sequence[PlannedInstance], steps: list[Step], details: Details
-) -> str:
-    """Add snapshots before a change that is hard to undo. Return the reason for the operator, or ''."""
+def _plan_support_files(cluster: RedisCluster) -> Iterator[Step]:
+    for host, node in cluster.nodes.items():
+        if paths := node.validation["support_files"]:
+            arguments = SupportFiles(tmpfiles_path=node.params["tmpfiles_path"])
+            step = Step(Phase.SUPPORT_FILES, host, "write support files", shorten_reasons(paths), arguments=arguments)
+            yield step
+            if any(path.endswith(".service") for path in paths):
+                yield replace(step, phase=Phase.LOAD_UNITS, arguments={})
+        if node.validation["disables_package_unit"]:
+            unit = node.config["server"]["package_unit"]
+            yield Step(Phase.DISABLE_SERVICE, host, f"disable {unit}", "it would start at boot")
+
+
+def _plan_snapshots(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> tuple[list[Step], str]:
+    """Return the snapshots before a change that is hard to undo, and the reason for the operator."""
     running = [instance for instance in instances if instance.state["server"]]
     upgraded = [
         instance
@@ -210,11 +204,11 @@ def _plan_snapshots(
         if identify_format(instance.state["server"]) != identify_format(instance.server)
     ]
     params = cluster.shared_params
-    directory = cluster.values[params["host"]]["rollback_dir"]
+    directory = cluster.nodes[params["host"]].values["rollback_dir"]
     if upgraded:
         reason = f"{upgraded[0].state['server']} may not read what {upgraded[0].server} writes"
         earlier = " If an earlier run started this change, use its directory." if len(upgraded) < len(running) else ""
-        details["rollback"] = (
+        rollback = (
             f"To roll back, run \"systemctl stop '{params['layout']['service_name']}@*'\" on all members. Then run "
             f"this playbook with the former variables, redis_cluster_data_dir={directory} and "
             "redis_cluster_allowed_repairs: [start_stopped]. "
@@ -222,77 +216,88 @@ def _plan_snapshots(
         )
     elif any(instance.validation["tls_switch"] for instance in running):
         reason = "TLS changes in all instances at once"
-        details["rollback"] = (
+        rollback = (
             "To roll back, run this playbook with the former redis_cluster_tls_enabled and "
             f"redis_cluster_keep_clear_port. The snapshots are in {directory}."
         )
     else:
-        return ""
-    details["snapshots"] = {
-        host: [instance.port for instance in running if instance.host == host] for host in cluster.params
-    }
-    steps.append(Step("all", "take snapshots", "for a rollback"))
-    return f"Snapshots are taken first, because {reason}. After them, the run prints how to roll back."
+        return [], ""
+    steps = []
+    for instance in running:
+        own_directory = cluster.nodes[instance.host].values["rollback_dir"]
+        arguments = Instances(ports=[instance.port], directory=own_directory, rollback=rollback)
+        steps.append(
+            make_step(Phase.SNAPSHOT, instance.host, Row("all", "take snapshots", "for a rollback"), arguments)
+        )
+    return steps, f"Snapshots are taken first, because {reason}. After them, the run prints how to roll back."
 
 
-def _plan_tls_switch(instances: Sequence[PlannedInstance], steps: list[Step], details: Details) -> None:
-    """Add the step that switches TLS in all instances at once, if any instance needs it."""
+def _plan_password(cluster: RedisCluster) -> Iterator[Step]:
+    for host, node in cluster.nodes.items():
+        if node.validation["writes_password"]:
+            yield Step(Phase.PASSWORD, host, "write the password file", "it is missing, or differs")
+
+
+def _plan_tls_switch(instances: Sequence[PlannedInstance]) -> Iterator[Step]:
+    """Yield the step that switches TLS in all instances at once, if any instance needs it."""
     switches = {instance.name: switch for instance in instances if (switch := instance.validation["tls_switch"])}
     if not switches:
         return
     first = next(instance for instance in instances if instance.name in switches)
-    details["tls_switches"] = switches
-    details["tls_host"] = first.host
-    details["tls_port"] = first.port
     closed = ", ".join(sorted({port for switch in switches.values() for port in switch["closed_ports"]}))
     notice = f"port {closed} stops accepting its present protocol" if closed else "nothing"
-    steps.append(Step("all", "switch TLS, all at once", "the cluster bus has one protocol", notice))
+    row = Row("all", "switch TLS, all at once", "the cluster bus has one protocol", notice)
+    yield make_step(Phase.SWITCH_TLS, first.host, row, SwitchTls(port=first.port, switches=switches))
 
 
 def _plan_starts_and_reloads(
-    cluster: RedisCluster, instances: Sequence[PlannedInstance], starts: StartPlan, steps: list[Step], details: Details
-) -> None:
-    """Add the data copies, starts, reloads and takeovers that come before the rolling restart."""
-
-    def list_ports(names: Collection[str]) -> dict[str, list[int]]:
-        return {
-            host: [entry.port for entry in instances if entry.host == host and entry.name in names]
-            for host in cluster.params
-        }
-
+    cluster: RedisCluster, instances: Sequence[PlannedInstance], starts: StartPlan, topology: Topology
+) -> Iterator[Step]:
+    """Yield the data copies, starts, reloads and takeovers that come before the rolling restart."""
+    by_name = {instance.name: instance for instance in instances}
     clones = find_clones(cluster, instances)
-    changed = [instance for instance in instances if instance.action != "none"]
-    details["actions"] = {host: {} for host in cluster.params}
-    details["deferred_actions"] = {host: {} for host in cluster.params}
-    details["preparations"] = {host: {} for host in cluster.params}
-    volatile = [instance for instance in changed if instance.action == "start" and needs_snapshot(cluster, instance)]
-    details["backed_up"] = list_ports(starts.backed_up | {instance.name for instance in volatile})
-    details["promoted"] = list_ports(starts.promoted)
-    for instance in changed:
-        actions = details["deferred_actions"] if instance.name in starts.deferred else details["actions"]
-        actions[instance.host][str(instance.port)] = "reset" if instance.name in clones else instance.action
-        details["preparations"][instance.host][str(instance.port)] = starts.preparations.get(instance.name, [])
-    directory = cluster.values[cluster.shared_params["host"]]["rollback_dir"]
-    copy_steps = [Step(name, "copy its data", f"to {directory}-discarded") for name in sorted(starts.backed_up)]
-    copy_steps += [_describe_snapshot(instance, f"{directory}-discarded") for instance in volatile]
-    details["copies_data"] = bool(copy_steps)
-    steps += copy_steps
-    steps += starts.steps
-    steps += [Step(name, "set its data aside", f"it is a copy of {other}") for name, other in clones.items()]
-    steps += [
-        Step(instance.name, instance.action, instance.reason, _describe_effects(instance))
-        for instance in changed
-        if instance.action != "restart"
-    ]
+
+    def copy_data(instance: PlannedInstance, row: Row) -> Step:
+        directory = f"{cluster.nodes[instance.host].values['rollback_dir']}-discarded"
+        return make_step(Phase.COPY_DATA, instance.host, row, Instances(ports=[instance.port], directory=directory))
+
+    def apply(instance: PlannedInstance, row: Row) -> Step:
+        port = str(instance.port)
+        arguments = Apply(actions={}, preparations={})
+        if instance.action != "none":
+            arguments["actions"][port] = "reset" if instance.name in clones else instance.action
+            arguments["preparations"][port] = starts.preparations.get(instance.name, [])
+        phase = Phase.APPLY_LATER if instance.name in starts.deferred else Phase.APPLY
+        return make_step(phase, instance.host, row, arguments)
+
+    directory = f"{cluster.nodes[cluster.shared_params['host']].values['rollback_dir']}-discarded"
+    for name in sorted(starts.backed_up):
+        yield copy_data(by_name[name], Row(name, "copy its data", f"to {directory}"))
+    for instance in instances:
+        if instance.action == "start" and needs_snapshot(cluster, instance):
+            yield copy_data(instance, _describe_snapshot(instance, directory))
+    for row in starts.rows:
+        if row.node == "cluster":
+            yield make_step(Phase.TOPOLOGY, get_coordinator(cluster).host, row, topology)
+        elif row.action == TAKE_OVER:
+            yield make_step(Phase.TAKE_OVER, by_name[row.node].host, row, Instances(ports=[by_name[row.node].port]))
+        else:
+            yield apply(by_name[row.node], row)
+    for name, other in clones.items():
+        yield apply(by_name[name], Row(name, "set its data aside", f"it is a copy of {other}"))
+    for instance in instances:
+        if instance.action not in ("none", "restart"):
+            yield apply(instance, Row(instance.name, instance.action, instance.reason, _describe_effects(instance)))
     # An instance that restarts later gets its new settings now, such as the password for its master.
-    details["applies"] = bool(changed)
-    details["promotes"] = bool(starts.promoted)
+    for instance in instances:
+        if instance.action == "restart":
+            yield apply(instance, Row("cluster", "prepare the restarts", "some new settings are needed before them"))
 
 
-def _describe_preview(preview: Preview) -> list[Step]:
+def _describe_preview(preview: Preview) -> list[Row]:
     """Return a row of the plan for each expected change of the topology."""
     return [
-        Step("cluster", "change", description, preview["effects"].get(description, "nothing"))
+        Row("cluster", "change", description, preview["effects"].get(description, "nothing"))
         for description in preview["steps"]
     ]
 
@@ -304,47 +309,57 @@ def _describe_effects(instance: PlannedInstance, *effects: str) -> str:
     return "; ".join([*effects, *describe_effects(instance.validation["changes"])]) or "nothing"
 
 
-def _describe_snapshot(instance: PlannedInstance, directory: str) -> Step:
+def _describe_snapshot(instance: PlannedInstance, directory: str) -> Row:
     action = f"take a snapshot of {instance.state['key_count']} keys, keep a copy"
-    return Step(instance.name, action, f"in {directory}", "writes between the snapshot and the restart are lost")
+    return Row(instance.name, action, f"in {directory}", "writes between the snapshot and the restart are lost")
 
 
-def _describe_turn(cluster: RedisCluster, instance: PlannedInstance) -> list[Step]:
-    """Return the rows of the plan for the restart of one instance, with its snapshot if it needs one."""
-    directory = f"{cluster.values[instance.host]['rollback_dir']}-restart"
-    snapshots = [_describe_snapshot(instance, directory)] if needs_snapshot(cluster, instance) else []
-    return [*snapshots, _describe_restart(cluster, instance)]
-
-
-def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Step:
+def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Row:
     params = cluster.shared_params
     if not instance.state["is_master"]:
-        return Step(instance.name, "restart", instance.reason, _describe_effects(instance))
+        return Row(instance.name, "restart", instance.reason, _describe_effects(instance))
     if not has_failover(params) or explain_missing_successor(cluster, instance):
-        return Step(
+        return Row(
             instance.name, "restart", instance.reason, _describe_effects(instance, "no answers until it is back")
         )
-    return Step(
+    return Row(
         instance.name, "fail over, restart, fail back", instance.reason, _describe_effects(instance, "they reconnect")
     )
 
 
-def _plan_turn(cluster: RedisCluster, instance: PlannedInstance, *, is_forced: bool) -> Turn:
-    """Return the turn of one instance in the rolling restart: fail over, restart, wait, fail back."""
-    params = cluster.shared_params
-    values = cluster.values[instance.host]
-    expected = {**values["connection"], "ports": [instance.port], "write_test": False}
-    arguments = {
-        "name": instance.name,
-        "port": instance.port,
-        "expected": expected,
-        # Also a replica: it may have become a master since the plan.
-        "fails_over": has_failover(params),
-        "needs_failover": not (is_forced or explain_missing_successor(cluster, instance)),
-        "takes_snapshot": needs_snapshot(cluster, instance),
-        "is_forced": is_forced,
-    }
-    return Turn(instance.name, {instance.host: arguments})
+def _plan_turn(cluster: RedisCluster, instance: PlannedInstance, *, is_forced: bool) -> Iterator[Step]:
+    """Yield the turn of one instance in the rolling restart: fail over, restart, wait, fail back."""
+    host = instance.host
+    values = cluster.nodes[host].values
+    turn = Turn(instance.name)
+    if needs_snapshot(cluster, instance):
+        snapshot = Instances(ports=[instance.port], directory=f"{values['rollback_dir']}-restart")
+        yield make_step(Phase.SAVE, host, _describe_snapshot(instance, snapshot["directory"]), snapshot, turn)
+    row = _describe_restart(cluster, instance)
+    failover = Failover(name=instance.name, is_required=not (is_forced or explain_missing_successor(cluster, instance)))
+    # Also a replica: it may have become a master since the plan.
+    fails_over = has_failover(cluster.shared_params)
+    if fails_over:
+        yield make_step(Phase.FAIL_OVER, host, row, failover, turn)
+    yield make_step(Phase.RESTART, host, row, Restart(name=instance.name, port=instance.port), turn)
+    wait = Wait(expected={**values["connection"], "ports": [instance.port], "write_test": False})
+    yield Step(Phase.SETTLE if is_forced else SharedPhase.WAIT, host, arguments=wait, turn=turn)
+    if fails_over:
+        yield make_step(Phase.FAIL_BACK, host, row, failover, turn)
+
+
+def _plan_retirements(cluster: RedisCluster) -> Iterator[Step]:
+    """Yield the steps that stop the instances that leave, and take the password from a node that has none left."""
+    retired = _find_retired_ports(cluster)
+    for host, ports in retired.items():
+        for port in ports:
+            row = Row(f"{host}:{port}", "stop", "it leaves", "its connections end")
+            yield make_step(Phase.RETIRE, host, row, Instances(ports=[port]))
+    for host, node in cluster.nodes.items():
+        if retired[host] and not node.config["instances"]:
+            arguments = RemoveSecrets(hosts=[host])
+            reason = "its last instance leaves"
+            yield Step(SharedPhase.REMOVE_SECRETS, host, "remove the password", reason, arguments=arguments)
 
 
 def _find_retired_ports(cluster: RedisCluster) -> dict[str, list[int]]:
@@ -356,45 +371,46 @@ def _find_retired_ports(cluster: RedisCluster) -> dict[str, list[int]]:
         for peer in instance["peers"]
     }
     shared = cluster.shared_params
-    retired: dict[str, list[int]] = {host: [] for host in cluster.params}
-    for host, params in cluster.params.items():
-        for port, instance in cluster.states[host]["other_instances"].items():
+    retired: dict[str, list[int]] = {host: [] for host in cluster.nodes}
+    for host, node in cluster.nodes.items():
+        for port, instance in node.state["other_instances"].items():
             # An interrupted run may have removed it from the cluster, and not stopped it.
             is_idle = bool(instance["running"] and instance["id"]) and not (
                 instance["peers"] or instance["slots"] or instance["key_count"]
             )
-            is_removed = instance["id"] in member_ids or (is_idle and cluster.values[host]["goal"]["allow_data_move"])
-            is_leaving = int(port) in params["leaving_ports"] or (shared["mode"] == "cluster" and is_removed)
+            is_removed = instance["id"] in member_ids or (is_idle and node.values["goal"]["allow_data_move"])
+            is_leaving = int(port) in node.params["leaving_ports"] or (shared["mode"] == "cluster" and is_removed)
             if is_leaving and not shared["state"]:
                 retired[host].append(int(port))
     return retired
 
 
-def _plan_spread(cluster: RedisCluster, instances: Sequence[PlannedInstance], new: Sequence[str]) -> list[Step]:
-    """Return the step that promotes new instances, so that a replaced machine gets its share of masters.
+def _plan_spread(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> Iterator[Step]:
+    """Yield the step that promotes new instances, so that a replaced machine gets its share of masters.
 
     No other replica is promoted: an operator may have chosen the present masters.
     """
-    if not (has_failover(cluster.shared_params) and new and any(instance.state["slots"] for instance in instances)):
-        return []
-    return [Step("cluster", "promote new instances", "if a machine has more than its share then", "they reconnect")]
+    new = [instance.name for instance in instances if instance.action == "start" and not instance.starts_with_data]
+    if has_failover(cluster.shared_params) and new and any(instance.state["slots"] for instance in instances):
+        row = Row("cluster", "promote new instances", "if a machine has more than its share then", "they reconnect")
+        yield make_step(Phase.SPREAD, get_coordinator(cluster).host, row, Spread(targets=new))
 
 
 def _list_warnings(cluster: RedisCluster, preview: Preview, *, is_healthy: bool) -> list[str]:
     shared = cluster.shared_params
     warnings = [*shared["warnings"], *preview["unfinished"], *preview["warnings"]]
-    is_pending = any(validation["is_pending"] for validation in cluster.validations.values())
+    is_pending = any(node.validation["is_pending"] for node in cluster.nodes.values())
     # Later, the rule no-login says whether a stranger reaches a port.
     if is_pending and not shared["password_enabled"]:
         warnings.append(NO_PASSWORD)
-    if cluster.values[shared["host"]]["rotation"] and not cluster.request.verb:
+    if cluster.nodes[shared["host"]].values["rotation"] and not cluster.request.verb:
         warnings.append(f"The former password is still valid. {ADVISE_REVOKE}")
     if shared["allowed_repairs"] and is_healthy and not preview["steps"] and not is_pending:
         warnings.append(
             "redis_cluster_allowed_repairs is set, but this run does not need it. If it is in the inventory, remove "
             "it: a repair is allowed for one run"
         )
-    leaving = [f"{host}:{port}" for host, params in cluster.params.items() for port in params["leaving_ports"]]
+    leaving = [f"{host}:{port}" for host, node in cluster.nodes.items() for port in node.params["leaving_ports"]]
     warnings += [
         f"redis_cluster_leaving: {name} is not in this run" for name in shared["leaving"] if name not in leaving
     ]

@@ -14,12 +14,14 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Optional
 
-from ....pipeline.plan import Step
+from ....pipeline.plan import Row
 from ..config.keys import SlotKeys, count_unique_keys, parse_keys
 from ..config.slots import parse_ranges
 from ..types import InstanceData, Preparation
 from .instance.data import MISSING_SNAPSHOT
 from .topology.losses import advise_merge, check_consent
+
+TAKE_OVER = "take over without a vote"
 
 
 @dataclass(frozen=True)
@@ -64,7 +66,8 @@ class StartPlan:
     """
 
     errors: list[str] = field(default_factory=list)
-    steps: list[Step] = field(default_factory=list)
+    #: what the plan shows of this. ``change/plan.py`` makes them steps.
+    rows: list[Row] = field(default_factory=list)
     #: A copy of their data is kept.
     backed_up: set[str] = field(default_factory=set)
     #: those of ``backed_up`` that lose no key, but may have newer values than the instance that they copy
@@ -77,14 +80,14 @@ class StartPlan:
     def add_preparation(self, holder: DataHolder, preparation: Preparation, action: str, reason: str) -> None:
         """Plan a change to the files of a stopped instance before its start. Files that it removes are backed up."""
         self.preparations.setdefault(holder.name, []).append(preparation)
-        self.steps.append(Step(holder.name, action, reason))
+        self.rows.append(Row(holder.name, action, reason))
         if preparation != "remove_master_address":
             self.backed_up.add(holder.name)
 
     def add_key_loss(self, holder: DataHolder, key_count: str, reason: str) -> None:
-        """Add a step that shows the loss of an instance's keys in the plan, and have its data backed up."""
+        """Add a row that shows the loss of an instance's keys in the plan, and have its data backed up."""
         self.backed_up.add(holder.name)
-        self.steps.append(Step(holder.name, f"discard {key_count} keys, keep a copy", reason, "these keys are gone"))
+        self.rows.append(Row(holder.name, f"discard {key_count} keys, keep a copy", reason, "these keys are gone"))
 
 
 def plan_starts(holders: Sequence[DataHolder], allowed: Collection[str]) -> StartPlan:
@@ -241,7 +244,7 @@ def _plan_takeover(
     starts.promoted.append(replica.name)
     reason = f"it has {key_count} keys that {source.name} {'cannot load' if source.data['error'] else 'lacks'}"
     clients = f"older values of up to {replica.keys} keys, if it lacks the last writes of {source.name}"
-    starts.steps.append(Step(replica.name, "take over without a vote", reason, clients))
+    starts.rows.append(Row(replica.name, TAKE_OVER, reason, clients))
     starts.deferred |= {holder.name for holder in (source, _find_wrong_master(holders, replica)) if holder}
     if not replica.is_stopped:
         starts.deferred.add(replica.name)
@@ -288,9 +291,9 @@ def _plan_instance_start(
 def _plan_rollback_without_master(starts: StartPlan, master: DataHolder, allowed: Collection[str]) -> None:
     """Require consent to roll back to the snapshot of a replica. The repair of the topology chooses and promotes it."""
     problem = f"the master {master.name} has no snapshot with a nodes.conf for the rollback"
-    step = Step("cluster", "promote a replica without a vote", problem, "the data of the replica's snapshot")
-    if step not in starts.steps:
-        starts.steps.append(step)
+    row = Row("cluster", "promote a replica without a vote", problem, "the data of the replica's snapshot")
+    if row not in starts.rows:
+        starts.rows.append(row)
         starts.errors += check_consent(allowed, problem, {"takeover": "goes back to the snapshot of its replica"})
 
 
@@ -305,7 +308,7 @@ def _plan_backup_of_values(starts: StartPlan, holder: DataHolder, source: DataHo
     reason = f"it copies {source.name}, and it is unknown whose values are newer"
     if _is_rollback(holder, source):
         reason = f"the rollback goes back to the snapshot of {source.name}"
-    starts.steps.append(Step(holder.name, action, reason, f"older values, if {source.name} lacks the last writes"))
+    starts.rows.append(Row(holder.name, action, reason, f"older values, if {source.name} lacks the last writes"))
 
 
 def _plan_merge_or_discard(
@@ -341,8 +344,8 @@ def _check_truncated_aof(
             "replica is not in this run, and would copy that when it is back. Bring the replica back first"
         )
         starts.errors += check_consent(allowed, problem, {"lose_data": f"starts {holder.name} all the same"})
-        starts.steps.append(
-            Step(holder.name, f"go on with {holder.keys} keys", "its AOF has lost writes", "keys are gone")
+        starts.rows.append(
+            Row(holder.name, f"go on with {holder.keys} keys", "its AOF has lost writes", "keys are gone")
         )
 
 

@@ -51,7 +51,7 @@ def check_foreign(cluster: RedisCluster) -> list[str]:
     """Return an error if there are instances that the role did not make, unless this run may take them over."""
     names = list_foreign(cluster.states)
     params = cluster.shared_params
-    declared = {f"{host}:{entry['port']}" for host in cluster.params for entry in cluster.params[host]["instances"]}
+    declared = {f"{host}:{entry['port']}" for host, node in cluster.nodes.items() for entry in node.params["instances"]}
     if not names or (
         params["replace_config"] and declared >= set(names) and not (params["state"] or cluster.request.verb)
     ):
@@ -67,7 +67,9 @@ def require_cluster(cluster: RedisCluster, *, allows_standalone: bool = False) -
     if errors := check_foreign(cluster):
         if cluster.request.verb != "backup":
             raise ValidationError(*errors)
-    elif not any(params["stored_password"] or not params["password_enabled"] for params in cluster.params.values()):
+    elif not any(
+        node.params["stored_password"] or not node.params["password_enabled"] for node in cluster.nodes.values()
+    ):
         raise ValidationError("Redis is not set up on these nodes. Run steadfast.ha.redis_cluster first")
     if not any(state["running"] for state in cluster.states.values()):
         raise ValidationError("No instance runs. Run steadfast.ha.redis_cluster first")

@@ -16,7 +16,7 @@ from ....pipeline.operations.verbs import select_secrets
 from ....pipeline.types import Request
 from ..types import RedisCluster
 
-#: The second phase of a rotation. All instances accept the new password, so replicas can begin to use it.
+#: The second round of a rotation. All instances accept the new password, so replicas can begin to use it.
 SWITCH = "switch"
 NO_PASSWORD = "There is no password: whoever reaches a port has all rights. See redis_cluster_password_enabled"  # noqa: S105 - a name or text, no secret
 ADVISE_REVOKE = "When all clients have the new one, run steadfast.ha.redis_cluster_rotate -e ha_revoke=yes"
@@ -31,8 +31,8 @@ def choose_passwords(cluster: RedisCluster) -> tuple[str, list[str]]:
     """Return the password that replicas and the role use, and the lines of ``rotation``. Raises ValidationError."""
     declared = cluster.shared_params["password"]
     request = cluster.request
-    stored = sorted({params["stored_password"] for params in cluster.params.values()} - {""})
-    rotation = max((params["stored_rotation"] for params in cluster.params.values()), key=len)
+    stored = sorted({node.params["stored_password"] for node in cluster.nodes.values()} - {""})
+    rotation = max((node.params["stored_rotation"] for node in cluster.nodes.values()), key=len)
     # A cluster that exists has its password already, and its clients have it, too.
     if not (cluster.shared_params["is_existing"] or declared in stored):
         raise_errors(cluster.shared_params["password_errors"])
@@ -59,4 +59,4 @@ def choose_passwords(cluster: RedisCluster) -> tuple[str, list[str]]:
     new = declared or (known[-1] if rotation else secrets.token_urlsafe(24))
     if new != known[-1]:
         known.append(new)
-    return new if request.phase == SWITCH else current, known if len(known) > 1 else []
+    return new if request.round == SWITCH else current, known if len(known) > 1 else []

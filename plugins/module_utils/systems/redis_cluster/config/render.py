@@ -74,6 +74,7 @@ def render_config(host: RedisHost, render: Render) -> NodeConfig:
         manages_instances=values["manages_instances"],
         foreign_ports=[int(port) for port, state in host.state["instances"].items() if state["is_foreign"]],
         is_coordinator=params["host"] == values["coordinator"],
+        coordinator=values["coordinator"],
         connection={**values["connection"], "renamed": renamed},
         goal=values["goal"],
         stopped=values["stopped"],

@@ -28,7 +28,7 @@ def collect_running(cluster: RedisCluster, *hosts: str) -> dict[str, InstanceSta
     return {
         f"{host}:{port}": instance
         for host in hosts
-        for port, instance in cluster.states[host]["instances"].items()
+        for port, instance in cluster.nodes[host].state["instances"].items()
         if instance["running"]
     }
 

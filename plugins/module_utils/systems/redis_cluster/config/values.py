@@ -49,7 +49,7 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
     }
     # The playbooks for a running cluster leave the instances alone, unless a repair needs them.
     operation = cluster.shared_params["state"]
-    left_stopped = [f"{host}:{port}" for host in cluster.params for port in _list_ports_left_stopped(cluster, host)]
+    left_stopped = [f"{host}:{port}" for host in cluster.nodes for port in _list_ports_left_stopped(cluster, host)]
     has_unlinked = not all(instance["is_linked"] or name in left_stopped for name, instance in instances.items())
     is_applying = not operation and cluster.request.verb in ("", "restart", "rotate")
     needs_repair = operation == "present" and has_unlinked
@@ -62,7 +62,7 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
             rotation=rotation,
             has_drained=has_drained,
             connection={
-                **_build_connection(params, nodes if host == coordinator else []),
+                **_build_connection(node.params, nodes if host == coordinator else []),
                 "service_users": _list_service_users(cluster, host),
             },
             goal=goal,
@@ -71,10 +71,10 @@ def compute_values(cluster: RedisCluster) -> dict[str, Values]:
             left_stopped=_list_ports_left_stopped(cluster, host),
             counts_keys=has_unlinked,
             manages_instances=is_declared and (is_applying or needs_repair),
-            rollback_dir=f"{params['data_dir']}/before-{date}",
+            rollback_dir=f"{node.params['data_dir']}/before-{date}",
             backup_date=backup_date,
         )
-        for host, params in cluster.params.items()
+        for host, node in cluster.nodes.items()
     }
 
 
@@ -91,25 +91,28 @@ def _check_strangers(cluster: RedisCluster) -> list[str]:
 
 def _list_service_users(cluster: RedisCluster, host: str) -> list[str]:
     """Until its restart, an instance may run as the former service user."""
-    state = cluster.states[host]
+    node = cluster.nodes[host]
+    state = node.state
     instances = [*state["instances"].values(), *state["other_instances"].values()]
     users = {instance["user"] for instance in instances if instance["user"] and not instance["is_stranger"]}
-    return sorted({cluster.params[host]["service_user"], *users})
+    return sorted({node.params["service_user"], *users})
 
 
 def _list_ports_left_stopped(cluster: RedisCluster, host: str) -> list[int]:
     """Return the ports of a host whose instances an operator has stopped, and that this run must not start."""
     if "start_stopped" in cluster.shared_params["allowed_repairs"]:
         return []
-    return [int(port) for port, instance in cluster.states[host]["instances"].items() if instance["is_stopped_by_hand"]]
+    return [
+        int(port) for port, instance in cluster.nodes[host].state["instances"].items() if instance["is_stopped_by_hand"]
+    ]
 
 
 def _check_shared_variables(cluster: RedisCluster) -> list[str]:
     first = _get_shared_variables(cluster.shared_params)
     return [
         f"redis_cluster_{name} differs between the members. Set it for the whole group"
-        for params in cluster.params.values()
-        for name, value in _get_shared_variables(params).items()
+        for node in cluster.nodes.values()
+        for name, value in _get_shared_variables(node.params).items()
         if value != first[name]
     ]
 
@@ -133,8 +136,8 @@ def _choose_coordinator(cluster: RedisCluster) -> str:
 
     Prefer a host with a running instance: the firewalls of the members may not let a new host in yet.
     """
-    hosts = [host for host, params in cluster.params.items() if params["instances"]] or list(cluster.params)
-    return next((host for host in hosts if cluster.states[host]["running"]), hosts[0])
+    hosts = [host for host, node in cluster.nodes.items() if node.params["instances"]] or list(cluster.nodes)
+    return next((host for host in hosts if cluster.nodes[host].state["running"]), hosts[0])
 
 
 def _is_ip_address(text: str) -> bool:
@@ -147,11 +150,11 @@ def _is_ip_address(text: str) -> bool:
 
 def _list_nodes(cluster: RedisCluster, member: str) -> list[NodeArgument]:
     """Return the instances of a member. For an absent member they come from the inventory."""
-    params = cluster.params.get(member, cluster.shared_params)
+    params = cluster.nodes[member].params if member in cluster.nodes else cluster.shared_params
     address = params["address"]
     machine = params["machine"]
     instances = params["instances"]
-    if member not in cluster.params:
+    if member not in cluster.nodes:
         variables = cluster.inventory.get(member, {})
         address = variables.get("address") or variables.get("ansible_host", "")
         machine = variables.get("machine", member)
@@ -169,7 +172,7 @@ def _list_nodes(cluster: RedisCluster, member: str) -> list[NodeArgument]:
             machine=str(instance.get("machine") or machine or member),
             weight=float(instance.get("weight", 1)),
             role=instance.get("role", "any"),
-            is_down=member not in cluster.params or int(instance["port"]) in _list_ports_left_stopped(cluster, member),
+            is_down=member not in cluster.nodes or int(instance["port"]) in _list_ports_left_stopped(cluster, member),
         )
         for instance in instances
     ]
@@ -179,9 +182,9 @@ def _build_goal(cluster: RedisCluster) -> Goal:
     """Return the options of the module redis_cluster that select the operation and allow repairs."""
     shared = cluster.shared_params
     leaving = [
-        f"{params['address']}:{get_client_port(params, port)}"
-        for params in cluster.params.values()
-        for port in params["leaving_ports"]
+        f"{node.params['address']}:{get_client_port(node.params, port)}"
+        for node in cluster.nodes.values()
+        for port in node.params["leaving_ports"]
     ]
     state, targets = select_failovers(cluster)
     acceptance = cluster.request.acceptance

@@ -11,8 +11,9 @@ from functools import partial
 from typing import TypedDict
 
 from ....pipeline.errors import ValidationError, format_list
-from ....pipeline.plan import Plan, Step
-from ..change.plan import build_expected
+from ....pipeline.plan import Plan, Row
+from ..change.phases import Backup, Phase, Restore
+from ..change.plan import build_expected, make_step
 from ..config.backups import FORMAT
 from ..config.hosts import require_cluster
 from ..config.params import get_client_port
@@ -37,21 +38,28 @@ def plan_backup(cluster: RedisCluster) -> Plan:
     parent = _require_directory(cluster)
     shards = _list_shards(cluster)
     # Several clusters may share the parent. Only one run at a time has the lock of this one.
-    first_host = min(cluster.params)
-    date = cluster.values[first_host]["backup_date"]
+    first_host = min(cluster.nodes)
+    date = cluster.nodes[first_host].values["backup_date"]
     directory = f"{parent}/{date}-{first_host}"
-    snapshots = {
-        host: [int(port) for port, instance in state["instances"].items() if instance["slots"]]
-        for host, state in cluster.states.items()
-    }
+    masters = [shard["master"].rpartition(":") for shard in shards]
+    backup = Backup(
+        ports=[],
+        hosts=list(dict.fromkeys(host for host, _colon, _port in masters)),
+        draft=f"{parent}/.steadfast-incomplete-{first_host}",
+        directory=directory,
+        index={"format": FORMAT, "date": date, "shards": shards},
+    )
+    steps = [
+        make_step(
+            Phase.BACKUP,
+            host,
+            Row(f"{host}:{port}", "take a snapshot", f"backup to {directory}"),
+            {**backup, "ports": [int(port)]},
+        )
+        for host, _colon, port in masters
+    ]
     return Plan(
-        steps=[Step(shard["master"], "take a snapshot", f"backup to {directory}") for shard in shards],
-        details={
-            "directory": directory,
-            "draft": f"{parent}/.steadfast-incomplete-{first_host}",
-            "index": {"format": FORMAT, "date": date, "shards": shards},
-            "snapshots": snapshots,
-        },
+        steps=steps,
         expected=build_expected(cluster),
         outcome="Backup complete. It has the keys and the functions, but not the users and the settings. "
         f"To restore it, run steadfast.ha.redis_cluster_restore {_format_option(directory)}",
@@ -66,28 +74,28 @@ def plan_restore(cluster: RedisCluster) -> Plan:
     backup = choose_backup(params["backups"], cluster.members)
     replaces = params["restore_replaces"]
     clients = "missing keys appear" + ("; keys get their former values" if replaces else "")
-    values = cluster.values[params["host"]]
+    values = cluster.nodes[params["host"]].values
     coordinator = values["coordinator"]
-    instances = cluster.states[coordinator]["instances"]
+    instances = cluster.nodes[coordinator].state["instances"]
     port = max(instances, key=lambda port: instances[port]["running"])
-    steps = [Step("cluster", "copy keys", f"from {path}", clients) for path in backup["files"]]
+    rows = [Row("cluster", "copy keys", f"from {path}", clients) for path in backup["files"]]
     passes = ["copy"]
     warnings = []
     if values["goal"]["check_memory"]:
-        steps.insert(0, Step("cluster", "read all snapshots", "no key is copied unless all fit"))
+        rows.insert(0, Row("cluster", "read all snapshots", "no key is copied unless all fit"))
         passes.insert(0, "check")
         if cluster.is_check_mode:
             warnings.append("not checked: whether the keys fit. A run without --check tests that before it copies any")
+    restore = Restore(
+        passes=passes,
+        files=backup["files"],
+        checksums=backup["checksums"],
+        replaces=replaces,
+        spaces=list_spaces(cluster, partial(_format_address, cluster)),
+        config_file=f"{cluster.nodes[coordinator].params['config_dir']}/{port}.conf",
+    )
     return Plan(
-        steps=steps,
-        details={
-            "coordinator": coordinator,
-            "files": backup["files"],
-            "checksums": backup["checksums"],
-            "passes": passes,
-            "spaces": list_spaces(cluster, partial(_format_address, cluster)),
-            "config_file": f"{cluster.params[coordinator]['config_dir']}/{port}.conf",
-        },
+        steps=[make_step(Phase.RESTORE, coordinator, row, restore) for row in rows],
         expected=build_expected(cluster),
         warnings=warnings,
         report=f"The restore takes {_describe_backup(backup)}.{_describe_others(params['backups'], backup)}",
@@ -137,7 +145,7 @@ def _format_option(location: str) -> str:
 
 
 def _format_address(cluster: RedisCluster, host: str, port: str) -> str:
-    params = cluster.params[host]
+    params = cluster.nodes[host].params
     return f"{params['address']}:{get_client_port(params, int(port))}"
 
 

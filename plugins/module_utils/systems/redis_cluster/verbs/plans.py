@@ -4,17 +4,20 @@
 
 from __future__ import annotations
 
+import base64
 import copy
 import re
 from collections.abc import Collection
 from dataclasses import replace
 
 from ....pipeline.errors import ValidationError, raise_errors
+from ....pipeline.phases import SharedPhase
 from ....pipeline.plan import Plan, Step
 from ....pipeline.refusal import require_acceptance
 from ..change import refusals
 from ..change.effects import describe_change
 from ..change.gates import has_failover, list_instances
+from ..change.phases import Phase, Rotation
 from ..change.plan import plan_change
 from ..config.acl import parse_acl
 from ..config.hosts import require_cluster
@@ -40,7 +43,9 @@ def plan_restart(cluster: RedisCluster) -> Plan:
         )
         require_acceptance([finding], cluster.request.acceptance)
     _refuse_other_changes(cluster, ())
-    cluster = replace(cluster, validations=copy.deepcopy(cluster.validations))
+    cluster = cluster.add_results(
+        validation={host: copy.deepcopy(node.validation) for host, node in cluster.nodes.items()}
+    )
     names = []
     for instance in list_instances(cluster):
         if instance.state["running"] and instance.action == "none" and cluster.request.node in ("", instance.host):
@@ -62,25 +67,34 @@ def plan_rotate(cluster: RedisCluster) -> Plan:
     raise_errors(
         f"{host} is absent, and would keep its passwords. Bring it back, or remove it from the cluster"
         for host in cluster.members
-        if host not in cluster.params
+        if host not in cluster.nodes
     )
-    rotation = cluster.values[cluster.shared_params["host"]]["rotation"]
-    if writers := [host for host, params in cluster.params.items() if params["stored_rotation"] != rotation]:
-        step = Step(
-            ", ".join(writers), "save the valid passwords" if rotation else "delete the former password", "rotate"
+    rotation = cluster.nodes[cluster.shared_params["host"]].values["rotation"]
+    writers = [node for node in cluster.nodes.values() if node.params["stored_rotation"] != rotation]
+    content = base64.b64encode("".join(f"{password}\n" for password in rotation).encode()).decode()
+    steps = [
+        Step(
+            Phase.ROTATION,
+            node.host,
+            "save the valid passwords" if rotation else "delete the former password",
+            "rotate",
+            subject=", ".join(writer.host for writer in writers),
+            arguments=Rotation(path=f"{node.params['config_dir']}/rotation", content=content),
         )
-        plan = replace(plan, steps=[step, *plan.steps], details={**plan.details, "writes_rotation": True})
+        for node in writers
+    ]
+    plan = replace(plan, steps=[*plan.install_steps, *steps, *plan.config_steps])
     return _plan_revoke(cluster, plan) if cluster.request.revoke else _plan_new_password(cluster, plan)
 
 
 def _plan_new_password(cluster: RedisCluster, plan: Plan) -> Plan:
     params = cluster.shared_params
-    values = cluster.values[params["host"]]
+    values = cluster.nodes[params["host"]].values
     if not values["rotation"]:
         warning = "redis_cluster_password is in use already. Put a new value into the inventory, and run again"
         return replace(plan, warnings=[*plan.warnings, warning], outcome="The password was not changed.")
     acls = [
-        parse_acl(instance["acl"]["text"]) for config in cluster.configs.values() for instance in config["instances"]
+        parse_acl(instance["acl"]["text"]) for node in cluster.nodes.values() for instance in node.config["instances"]
     ]
     if not all(acl.accepts("default", password) for acl in acls for password in values["rotation"]):
         raise ValidationError(
@@ -91,9 +105,18 @@ def _plan_new_password(cluster: RedisCluster, plan: Plan) -> Plan:
     reason = "replicas log in with the new password" if is_last else "accept the new password, too"
     steps = [replace(step, reason=reason, clients=clients) if step.action == "reload" else step for step in plan.steps]
     if not is_last:
-        steps.append(Step("all", "use the new password", "for replicas, and in the password file", clients))
-        return replace(plan, steps=steps, next_phase=SWITCH, ends_with_health=False)
-    if not steps:
+        steps.append(
+            Step(
+                SharedPhase.NEXT_ROUND,
+                params["host"],
+                "use the new password",
+                "for replicas, and in the password file",
+                clients,
+                subject="all",
+            )
+        )
+        return replace(plan, steps=steps, next_round=SWITCH, ends_with_health=False)
+    if not plan.changes:
         warning = "An earlier run has rotated the password. To generate another one, revoke the former one first"
         plan = replace(plan, warnings=[*plan.warnings, warning])
     outcome = f"The new password is in {params['config_dir']}/password on each node. The former one is still valid."
@@ -112,7 +135,8 @@ def _refuse_other_changes(cluster: RedisCluster, secrets: Collection[str]) -> No
     """Raise ValidationError if the run would also apply the inventory. It may start what an interruption has left."""
     findings = []
     has_starts = any(instance.action == "start" for instance in list_instances(cluster))
-    for host, validation in cluster.validations.items():
+    for host, node in cluster.nodes.items():
+        validation = node.validation
         running = [instance for instance in validation["instances"].values() if instance["action"] != "start"]
         changes = [name for instance in running for name in instance["changes"] if not _is_rotated(name, secrets)]
         lines = re.findall(r"(?m)^[-+]([^-+#\s].*)", "\n".join(validation["diffs"]))
@@ -132,7 +156,7 @@ def _is_rotated(change: str, secrets: Collection[str]) -> bool:
 
 def _plan_without_removals(cluster: RedisCluster) -> Plan:
     plan = plan_change(cluster)
-    if plan.details["retires"] or plan.package_steps:
+    if any(step.phase is Phase.RETIRE for step in plan.steps) or plan.package_steps:
         finding = refusals.CHANGE_PENDING.refuse(
             "", "the inventory has other instances or another server than the nodes", _ADVICE
         )

@@ -29,7 +29,7 @@ def parse_instances(cluster: TomcatCluster) -> dict[str, ParsedInstance]:
     instances = {}
     errors = []
     for instance in next(iter(cluster.values.values()))["instances"]:
-        config = cluster.configs[instance["host"]]["tomcat"] if instance["host"] in cluster.configs else None
+        config = cluster.nodes[instance["host"]].config["tomcat"] if instance["host"] in cluster.nodes else None
         if config:
             try:
                 instances[instance["id"]] = catalina.parse_instance(instance, config["instances"][instance["name"]])
@@ -46,14 +46,15 @@ def check_configs(cluster: TomcatCluster) -> list[str]:
     warnings = []
     has_peers = len(next(iter(cluster.values.values()))["peers"]) > 1
     for parsed in instances.values():
-        tomcat = cluster.params[parsed.instance["host"]]["tomcat"]
+        tomcat = cluster.nodes[parsed.instance["host"]].params["tomcat"]
         errors += catalina.check_server(parsed, bool(tomcat and tomcat["settings"]["cluster_enabled"]))
         if has_peers:
             warnings += catalina.check_start_order(parsed)
     errors += _check_encryption(cluster, instances)
-    host_errors: dict[str, list[str]] = {host: [] for host in cluster.params}
-    host_warnings = {host: list(params["warnings"]) for host, params in cluster.params.items()}
-    for host, config in cluster.configs.items():
+    host_errors: dict[str, list[str]] = {host: [] for host in cluster.nodes}
+    host_warnings = {host: list(node.params["warnings"]) for host, node in cluster.nodes.items()}
+    for host, node in cluster.nodes.items():
+        config = node.config
         if config["tomcat"]:
             host_errors[host] += catalina.check_host_files(config["tomcat"])
         if config["balancer"]:
@@ -83,7 +84,8 @@ def _check_balancer(
     parsed = parse_rendered(config["steps"][0])
     errors = mod_jk.check_balancer(parsed, config["steps"][0])
     warnings = mod_jk.check_document_roots(parsed)
-    backends = cluster.values[host]["steps"][0]
+    node = cluster.nodes[host]
+    backends = node.values["steps"][0]
     used = list_used_workers(parsed, config["instances"])
     workers: dict[str, list[Worker]] = {}
     for name, instance in config["instances"].items():
@@ -103,7 +105,7 @@ def _check_balancer(
                 reason = f"whether {worker.endpoint[0]} is the host of {backend['id']}"
                 warnings.append(f"{worker.locate('host')}: not checked: {reason}")
     # What an adopted cluster has run with so far is no reason to refuse it.
-    if not cluster.params[host]["former_units"]:
+    if not node.params["former_units"]:
         errors += _check_pages(config, parsed, backends)
     return errors, warnings
 

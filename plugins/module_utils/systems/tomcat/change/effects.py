@@ -60,11 +60,12 @@ def list_stale_values(rollout: Rollout, ids: Collection[str]) -> Iterator[str]:
 
 def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
     """Yield what clients notice when a balancer gets its new files."""
-    state = cluster.states[host]["balancer"]
-    config = cluster.configs[host]
-    if cluster.validations[host]["apache_action"] == "restart":
+    node = cluster.nodes[host]
+    state = node.state["balancer"]
+    config = node.config
+    if node.validation["apache_action"] == "restart":
         yield "connections end"
-    yield from (f"no answer from the site {name}" for name in cluster.validations[host]["ending_sites"])
+    yield from (f"no answer from the site {name}" for name in node.validation["ending_sites"])
     if not state or not config["balancer"] or not config["expected"]["balancer"]:
         return
     parsed = parse_rendered(config["balancer"]["steps"][0])
@@ -107,14 +108,14 @@ def list_ending_pages(cluster: TomcatCluster, rollout: Rollout) -> Iterator[str]
     """Yield the pages that a balancer serves now, and that none will pass on, although their application stays."""
     balancers = {
         host: parse_rendered(balancer["steps"][0])
-        for host, config in cluster.configs.items()
-        if (balancer := config["balancer"]) and not balancer["is_stopped_by_hand"]
+        for host, node in cluster.nodes.items()
+        if (balancer := node.config["balancer"]) and not balancer["is_stopped_by_hand"]
     }
     paths = {path for state in rollout.instances.values() for path in state["paths"]}
     staying = rollout.list_served_paths(list(rollout.instances)).difference(list_ending_paths(rollout))
     for host, parsed in balancers.items():
-        state = cluster.states[host]["balancer"]
-        if not (state and state["running"]) or cluster.validations[host]["apache_action"] == "none":
+        state = cluster.nodes[host].state["balancer"]
+        if not (state and state["running"]) or cluster.nodes[host].validation["apache_action"] == "none":
             continue
         for page in _list_mounted_pages(cluster, host, parsed):
             owners = [path for path in paths if f"{page['path']}/".startswith(f"{path}/")]
@@ -127,9 +128,10 @@ def list_ending_pages(cluster: TomcatCluster, rollout: Rollout) -> Iterator[str]
 
 def _list_mounted_pages(cluster: TomcatCluster, host: str, parsed: ParsedBalancer) -> list[Page]:
     """Return the present pages of a balancer that depend on its new files."""
-    state = cluster.states[host]["balancer"]
+    node = cluster.nodes[host]
+    state = node.state["balancer"]
     # An adoption may leave the mounts where they were.
-    if not state or (cluster.params[host]["former_units"] and not any(site.mounts for site in parsed.sites)):
+    if not state or (node.params["former_units"] and not any(site.mounts for site in parsed.sites)):
         return []
     return [page for page in state["pages"] if page["members"]]
 

@@ -114,8 +114,8 @@ def check_removals(rollout: Rollout, leaving: Sequence[str]) -> Iterator[Finding
 def check_active_workers(cluster: TomcatCluster, rollout: Rollout) -> Iterator[Finding]:
     """Yield the running balancers that a change leaves without an active worker."""
     for host, workers in rollout.workers.items():
-        state = cluster.states[host]["balancer"]
-        changes = cluster.validations[host]["apache_action"] != "none"
+        state = cluster.nodes[host].state["balancer"]
+        changes = cluster.nodes[host].validation["apache_action"] != "none"
         if state and state["workers"] and changes and all(use["activation"] != "active" for use in workers.values()):
             text = "it would have no active worker, and users would get 503"
             remedy = "Remove an activation from mod_jk_worker_overrides, or activate a worker that was drained by hand"
@@ -126,7 +126,7 @@ def check_firewall(cluster: TomcatCluster, rollout: Rollout) -> Iterator[Finding
     """Yield the instances that use a port until their restart which the role would close."""
     for name, target in rollout.targets.items():
         state = rollout.find_serving_state(name)
-        tomcat = cluster.params[name.rpartition("/")[0]]["tomcat"]
+        tomcat = cluster.nodes[name.rpartition("/")[0]].params["tomcat"]
         if state is None or tomcat is None or tomcat["open_ports"] is None or is_loopback(state["address"]):
             continue
         if closing := sorted(_list_ports(state) - _list_ports(target) - set(tomcat["open_ports"])):

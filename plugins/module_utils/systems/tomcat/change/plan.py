@@ -67,22 +67,22 @@ class InfoArguments(TypedDict):
 def build_expected(cluster: TomcatCluster) -> dict[str, InfoArguments]:
     """Return ``Plan.expected``."""
     return {
-        host: {"expected": config["expected"], "absent": cluster.values[host]["absent"]}
-        for host, config in cluster.configs.items()
+        host: {"expected": node.config["expected"], "absent": node.values["absent"]}
+        for host, node in cluster.nodes.items()
     }
 
 
 def _list_install_steps(cluster: TomcatCluster, is_package: bool) -> list[Step]:
     steps = []
-    for host, validation in cluster.validations.items():
-        tomcat = cluster.configs[host]["tomcat"]
-        missing = [name for name in validation["missing"] if (name in _PACKAGES) == is_package]
+    for host, node in cluster.nodes.items():
+        tomcat = node.config["tomcat"]
+        missing = [name for name in node.validation["missing"] if (name in _PACKAGES) == is_package]
         labels = {"tmpfiles": TMPFILES_FILE}
         if tomcat:
             labels.update({name: f"{name} {tomcat['user']}" for name in ("user", "group")})
         names = [labels.get(name, name) for name in missing]
         if names:
-            reason = add_packages("missing", validation["packages"] if is_package else [])
+            reason = add_packages("missing", node.validation["packages"] if is_package else [])
             steps.append(Step(host, f"install {', '.join(names)}", reason))
     return steps
 
@@ -112,8 +112,8 @@ def _list_warnings(cluster: TomcatCluster, change: RollingChange) -> list[str]:
             "It keeps the AJP secret: replace that with steadfast.ha.tomcat_rotate"
         )
     warnings += [f"{name} was stopped by hand, and stays stopped" for name in list_stopped_by_hand(cluster.states)]
-    for host, config in cluster.configs.items():
-        balancer = config["balancer"]
+    for host, node in cluster.nodes.items():
+        balancer = node.config["balancer"]
         switched = balancer["switched"] if balancer else {}
         warnings += [
             f"{host}: worker {name} was set to {value} by hand, and stays so" for name, value in switched.items()
@@ -122,7 +122,7 @@ def _list_warnings(cluster: TomcatCluster, change: RollingChange) -> list[str]:
             warnings.append(
                 f"{host}: the files of Apache are not changed. Run this again as soon as you have started it"
             )
-    absent = [host for host in cluster.members if host not in cluster.params]
+    absent = [host for host in cluster.members if host not in cluster.nodes]
     if absent and change.turns:
         warnings.append(f"{', '.join(absent)}: not changed. Run this again as soon as it is back")
     return warnings

@@ -46,14 +46,16 @@ class RollingChange:
         self._parsed = parse_instances(cluster)
         self._balancers = {
             host: balancer
-            for host, config in cluster.configs.items()
-            if (balancer := config["balancer"]) and not balancer["is_stopped_by_hand"]
+            for host, node in cluster.nodes.items()
+            if (balancer := node.config["balancer"]) and not balancer["is_stopped_by_hand"]
         }
-        self._params = next((params for params in cluster.params.values() if params["tomcat"]), cluster.shared_params)
+        self._params = next(
+            (node.params for node in cluster.nodes.values() if node.params["tomcat"]), cluster.shared_params
+        )
         self._reasons = {
             f"{host}/{name}": reasons
-            for host, validation in cluster.validations.items()
-            for name, reasons in validation["instances"].items()
+            for host, node in cluster.nodes.items()
+            for name, reasons in node.validation["instances"].items()
         }
         targets = {
             name: describe_server(parsed.server, list(parsed.config["contexts"]))
@@ -61,19 +63,19 @@ class RollingChange:
         }
         self._message_formats = {
             f"{host}/{name}": message_format
-            for host, validation in cluster.validations.items()
-            for name, message_format in validation["message_formats"].items()
+            for host, node in cluster.nodes.items()
+            for name, message_format in node.validation["message_formats"].items()
             if message_format
         }
         for name in list_new_message_formats(cluster.states, self._message_formats):
             targets[name]["replication"] = [*targets[name]["replication"], gates.NEW_MESSAGE_FORMAT]
-        expected = {host: cluster.configs[host]["expected"]["balancer"] for host in self._balancers}
+        expected = {host: cluster.nodes[host].config["expected"]["balancer"] for host in self._balancers}
         workers = {
             host: _apply_manual_activations(balancer["workers"], self._balancers[host]["switched"])
             for host, balancer in expected.items()
             if balancer
         }
-        states = {host: cluster.states[host] for host in cluster.members if host in cluster.states}
+        states = {host: cluster.nodes[host].state for host in cluster.members if host in cluster.nodes}
         self.rollout = Rollout(states, targets, workers, self._reasons)
         values = next(iter(cluster.values.values()))
         order = values["order"]
@@ -93,10 +95,10 @@ class RollingChange:
         self._finished: set[str] = set()
 
     def _list_unreplicated_applications(self) -> list[str]:
-        tomcats = [params["tomcat"] for params in self._cluster.params.values() if params["tomcat"]]
+        tomcats = [node.params["tomcat"] for node in self._cluster.nodes.values() if node.params["tomcat"]]
         applications = [application for tomcat in tomcats for application in tomcat["settings"]["applications"]]
         names = {application["name"] for application in applications if application["is_distributable"] is False}
-        return sorted(names.union(*(validation["not_replicated"] for validation in self._cluster.validations.values())))
+        return sorted(names.union(*(node.validation["not_replicated"] for node in self._cluster.nodes.values())))
 
     def plan(self) -> None:
         """Fill ``steps``, ``turns``, ``findings`` and ``obstacles`` for a change of one instance at a time."""
@@ -143,8 +145,8 @@ class RollingChange:
 
     def _plan_stopped_instances(self) -> None:
         """Add turns that write the files of instances that an operator has stopped, without starting them."""
-        for host, validation in self._cluster.validations.items():
-            if names := validation["stopped_instances"]:
+        for host, node in self._cluster.nodes.items():
+            if names := node.validation["stopped_instances"]:
                 ids = ", ".join(f"{host}/{name}" for name in names)
                 restart: Restart = {**self._build_restart_arguments(Batch(host, [], []), []), "write": names}
                 self.turns.append(Turn(ids, {host: RestartTurn(tomcat_hosts=[host], restart=restart)}, kind="instance"))
@@ -171,7 +173,9 @@ class RollingChange:
     def _get_schedule_entry(self, balancer: str) -> ScheduleEntry:
         """Return the steps of a balancer for the next batch, or the final step if there is none."""
         next_ids = {name for batch in self.rollout.batches[:1] for name in batch.start}
-        entries = (entry for entry in self._cluster.values[balancer]["schedule"] if next_ids & set(entry["instances"]))
+        entries = (
+            entry for entry in self._cluster.nodes[balancer].values["schedule"] if next_ids & set(entry["instances"])
+        )
         return next(entries, ScheduleEntry(instances=[], before=0, during=0))
 
     def _get_files_index(self, balancer: str) -> int:
@@ -186,7 +190,7 @@ class RollingChange:
 
         Balancers that do not run start together. The others follow one at a time.
         """
-        actions = {host: self._cluster.validations[host]["apache_action"] for host in self._balancers}
+        actions = {host: self._cluster.nodes[host].validation["apache_action"] for host in self._balancers}
         starting = [host for host, action in actions.items() if action == "start"]
         running = [
             [host] for host, action in actions.items() if host not in starting and (action != "none" or is_forced)
@@ -197,7 +201,7 @@ class RollingChange:
             for host in hosts:
                 if actions[host] != "none":
                     action = "activate workers" if actions[host] == "activate" else f"{actions[host]} Apache"
-                    reason = shorten_reasons(self._cluster.validations[host]["apache_reasons"])
+                    reason = shorten_reasons(self._cluster.nodes[host].validation["apache_reasons"])
                     self.steps.append(
                         Step(host, action, reason, join_effects([*list_reload_effects(self._cluster, host)]))
                     )
@@ -222,7 +226,7 @@ class RollingChange:
             return
         drains = {}
         for host in self._balancers:
-            balancer = self._cluster.states[host]["balancer"]
+            balancer = self._cluster.nodes[host].state["balancer"]
             workers = balancer["workers"] if balancer else {}
             names = [name for name, worker in workers.items() if worker["instance"] in leaving]
             if balancer and names:
@@ -244,7 +248,7 @@ class RollingChange:
                 members=[] if host in cluster.members else list(cluster.members),
                 drain_seconds=drain_seconds or 0,
             )
-            acting_host = host if host in cluster.params else cluster.shared_params["host"]
+            acting_host = host if host in cluster.nodes else cluster.shared_params["host"]
             self.turns.append(Turn(", ".join(ids), {acting_host: arguments}, kind="removal"))
             if drain_seconds is None:
                 action = "stop"
@@ -370,7 +374,7 @@ class RollingChange:
             self._add_step(batch, "restart, all at once", _INTERRUPTION)
             earlier = by_host.get(batch.host, Batch(batch.host, [], []))
             by_host[batch.host] = Batch(batch.host, earlier.start + batch.start, earlier.remove + batch.remove)
-        arguments = {host: RestartTurn(tomcat_hosts=list(by_host)) for host in self._cluster.params}
+        arguments = {host: RestartTurn(tomcat_hosts=list(by_host)) for host in self._cluster.nodes}
         for host, batch in by_host.items():
             arguments[host]["restart"] = self._build_restart_arguments(batch, [])
         if by_host:
@@ -422,7 +426,7 @@ class RollingChange:
         if stops:
             self.turns.append(Turn(name, stops, kind="balancer"))
         peers = [other for other in rollout.list_clustered_instances() if other not in batch.ids]
-        arguments = {host: RestartTurn(tomcat_hosts=[batch.host]) for host in self._cluster.params}
+        arguments = {host: RestartTurn(tomcat_hosts=[batch.host]) for host in self._cluster.nodes}
         arguments[batch.host]["restart"] = self._build_restart_arguments(batch, peers)
         rollout.finish(batch)
         self._finished.update(batch.ids)

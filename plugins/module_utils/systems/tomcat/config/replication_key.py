@@ -15,7 +15,7 @@ from .states import collect_instances
 
 def get_switch(cluster: TomcatCluster) -> Optional[bool]:
     """Return ``tomcat_encryption_enabled``; None if no host sets it. Raises ValidationError."""
-    tomcats = [params["tomcat"] for params in cluster.params.values() if params["tomcat"]]
+    tomcats = [node.params["tomcat"] for node in cluster.nodes.values() if node.params["tomcat"]]
     switches = {tomcat["encryption_enabled"] for tomcat in tomcats} - {None}
     if len(switches) > 1:
         raise ValidationError("the hosts disagree on tomcat_encryption_enabled. Set it for the whole group")
@@ -24,7 +24,7 @@ def get_switch(cluster: TomcatCluster) -> Optional[bool]:
 
 def choose_replication_key(cluster: TomcatCluster) -> str:
     """Return the key that the nodes have, or a new one. Return '' for no encryption. Raises ValidationError."""
-    tomcats = {host: params["tomcat"] for host, params in cluster.params.items() if params["tomcat"]}
+    tomcats = {host: node.params["tomcat"] for host, node in cluster.nodes.items() if node.params["tomcat"]}
     hosts_by_key = {tomcat["stored_key"]: host for host, tomcat in tomcats.items() if tomcat["stored_key"]}
     is_enabled = get_switch(cluster)
     if is_enabled is None:

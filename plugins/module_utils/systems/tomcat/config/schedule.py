@@ -36,13 +36,14 @@ def order_restarts(
     targets = {
         instance["id"]: _predict_state(instance, backend)
         for instance, backend in zip(instances, backends)
-        if instance["host"] in cluster.params
+        if instance["host"] in cluster.nodes
     }
     uses = {
-        host: _list_balancer_members(workers, cluster.states[host]["balancer"]) for host, workers in declared.items()
+        host: _list_balancer_members(workers, cluster.nodes[host].state["balancer"])
+        for host, workers in declared.items()
     }
     rollout = Rollout(
-        {host: cluster.states[host] for host in cluster.members if host in cluster.states}, targets, uses, targets
+        {host: cluster.nodes[host].state for host in cluster.members if host in cluster.nodes}, targets, uses, targets
     )
     serving = {name: rollout.find_serving_state(name) for name in targets}
 
@@ -135,7 +136,7 @@ def compute_steps(
             steps.append(step)
         return steps.index(step)
 
-    stored = [secret for host_params in cluster.params.values() for secret in host_params["stored_secrets"].values()]
+    stored = [secret for node in cluster.nodes.values() for secret in node.params["stored_secrets"].values()]
     new_secrets = {backend["id"]: backend["secret"] for backend in final}
     for position, group in enumerate(order):
         pending = {name: state for later in order[position:] for name, state in later.items()}
@@ -162,9 +163,9 @@ def _mark_stopped(backend: Backend) -> Backend:
 
 def _keep_secret_if_down(cluster: TomcatCluster, params: BalancerParams, backend: Backend) -> Backend:
     """Return the backend, with its present AJP secret if its host is down. It will come back with that secret."""
-    has_tomcats = any(host_params["tomcat"] for host_params in cluster.params.values())
+    has_tomcats = any(node.params["tomcat"] for node in cluster.nodes.values())
     live = [entry["secret"] for entry in params["live_secrets"] if entry["route"] == backend["route"]]
-    return {**backend, "secret": live[0]} if live and has_tomcats and backend["host"] not in cluster.params else backend
+    return {**backend, "secret": live[0]} if live and has_tomcats and backend["host"] not in cluster.nodes else backend
 
 
 def _describe_before_restart(

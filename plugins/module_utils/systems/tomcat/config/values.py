@@ -37,9 +37,9 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
     check_unique_instances(instances)
     backends = [_describe_backend(cluster, instance, settings[instance["host"]]) for instance in instances]
     declared = {
-        host: declare_workers(params["balancer"], backends)
-        for host, params in cluster.params.items()
-        if params["balancer"]
+        host: declare_workers(node.params["balancer"], backends)
+        for host, node in cluster.nodes.items()
+        if node.params["balancer"]
     }
     ids = [instance["id"] for instance in instances]
     secret = _choose_secret(cluster, _find_in_workers(declared, "secret", ids))
@@ -74,12 +74,12 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
     ]
     request_attributes = _list_request_attributes(cluster)
     order = order_restarts(cluster, instances, backends, declared)
-    absent = [member for member in cluster.members if member not in cluster.params]
+    absent = [member for member in cluster.members if member not in cluster.nodes]
     absent += list_stopped_by_hand(cluster.states)
     values = {}
-    for host, params in cluster.params.items():
+    for host, node in cluster.nodes.items():
         steps, schedule = (
-            compute_steps(cluster, params["balancer"], backends, order) if params["balancer"] else ([], [])
+            compute_steps(cluster, node.params["balancer"], backends, order) if node.params["balancer"] else ([], [])
         )
         values[host] = Values(
             secret=secret,
@@ -106,16 +106,16 @@ def list_rotated(request: Request) -> Sequence[str]:
 
 
 def _check_hosts(cluster: TomcatCluster) -> None:
-    tomcats = {host: params["tomcats"] for host, params in cluster.params.items()}
-    balancers = {host: params["balancers"] for host, params in cluster.params.items()}
+    tomcats = {host: node.params["tomcats"] for host, node in cluster.nodes.items()}
+    balancers = {host: node.params["balancers"] for host, node in cluster.nodes.items()}
     errors = _check_same_members("tomcats", "tomcat", tomcats) + _check_same_members("balancers", "mod_jk", balancers)
-    for host, params in cluster.params.items():
-        state = cluster.states[host]
-        tomcat = params["tomcat"]
+    for host, node in cluster.nodes.items():
+        state = node.state
+        tomcat = node.params["tomcat"]
         errors += [
             f"{host}: {name} was {before} in the last run, and the instances still use that. Set it back. To change "
             f"it, stop and disable the instances of this host, and remove {tomcat['base_dir']} and "
-            f"{params['record_file']}"
+            f"{node.params['record_file']}"
             for name, before in state["fixed_variables"].items()
             if tomcat and tomcat["fixed_variables"].get(name) != before
         ]
@@ -127,7 +127,7 @@ def _list_request_attributes(cluster: TomcatCluster) -> list[str]:
 
     The sites of a balancer that is down are not known. So what the Tomcats allow now stays allowed.
     """
-    balancers = [params["balancer"] for params in cluster.params.values() if params["balancer"]]
+    balancers = [node.params["balancer"] for node in cluster.nodes.values() if node.params["balancer"]]
     names = {
         name
         for balancer in balancers
@@ -150,9 +150,9 @@ def _check_same_members(what: str, role: str, members_by_host: Mapping[str, Sequ
 
 def _get_settings(cluster: TomcatCluster, host: str) -> HostSettings:
     """Return the settings of a Tomcat host. One that is down has the address that the other nodes remember."""
-    tomcat = cluster.params[host]["tomcat"] if host in cluster.params else None
+    tomcat = cluster.nodes[host].params["tomcat"] if host in cluster.nodes else None
     if tomcat:
-        address = tomcat["settings"]["address"] or cluster.states[host]["address"]
+        address = tomcat["settings"]["address"] or cluster.nodes[host].state["address"]
         if tomcat["ajp_address"] != address and not is_wildcard(tomcat["ajp_address"]):
             raise ValidationError(
                 f"{host}: tomcat_ajp_options: address {tomcat['ajp_address']} is not where balancers connect. "
@@ -170,7 +170,7 @@ def _get_settings(cluster: TomcatCluster, host: str) -> HostSettings:
 def _describe_backend(cluster: TomcatCluster, instance: TomcatInstance, settings: HostSettings) -> Backend:
     """Return what balancers know of an instance, as yet without the values that all hosts must agree on."""
     host = instance["host"]
-    is_present = instance["host"] in cluster.states
+    is_present = instance["host"] in cluster.nodes
     applications = [entry for entry in settings["applications"] if entry["name"] in instance["applications"]]
     # The archives of a host that is down are not read. It must not switch off the check of the others.
     pages = {
@@ -178,7 +178,7 @@ def _describe_backend(cluster: TomcatCluster, instance: TomcatInstance, settings
     }
     paths = sorted({to_context_path(entry["name"]) for entry in applications})
     pages.update({path: False for path in paths if path and f"{path}/" in pages})
-    names = [host, settings["connection_host"], *(cluster.states[host]["names"] if is_present else ())]
+    names = [host, settings["connection_host"], *(cluster.nodes[host].state["names"] if is_present else ())]
     return Backend(
         id=instance["id"],
         host=host,
@@ -231,10 +231,10 @@ def _choose_secret(cluster: TomcatCluster, in_workers: Sources) -> str:
     declared = dict(in_workers)
     on_tomcats = Sources()
     on_balancers = Sources()
-    for host, params in cluster.params.items():
-        declared.update({f"{variable} on {host}": value for variable, value in params["declared_secrets"].items()})
-        stored = on_tomcats if params["tomcat"] else on_balancers
-        stored.update({f"{path} on {host}": value for path, value in params["stored_secrets"].items()})
+    for host, node in cluster.nodes.items():
+        declared.update({f"{variable} on {host}": value for variable, value in node.params["declared_secrets"].items()})
+        stored = on_tomcats if node.params["tomcat"] else on_balancers
+        stored.update({f"{path} on {host}": value for path, value in node.params["stored_secrets"].items()})
     secret = _require_same_value("the AJP secret", declared)
     if not secret and on_tomcats and "ajp" in list_rotated(cluster.request):
         # Also after an interruption. The balancers speak to each Tomcat with the secret that it has.

@@ -36,9 +36,9 @@ def plan_drain(cluster: TomcatCluster) -> Plan:
     require_setup(cluster)
     node = cluster.request.node
     plan = Plan(expected=build_expected(cluster))
-    if cluster.params[node]["tomcat"]:
+    if cluster.nodes[node].params["tomcat"]:
         plan = _WorkerChange(cluster).plan_drain()
-    if not cluster.params[node]["balancer"]:
+    if not cluster.nodes[node].params["balancer"]:
         return plan
     states = cluster.states
     others = [
@@ -69,7 +69,7 @@ def plan_undrain(cluster: TomcatCluster) -> Plan:
     """Let the Tomcats of a host get users again."""
     require_setup(cluster)
     node = cluster.request.node
-    if cluster.params[node]["tomcat"]:
+    if cluster.nodes[node].params["tomcat"]:
         return _WorkerChange(cluster).plan_undrain()
     outcome = f"{node} is a balancer, so a drain has changed nothing here. Undrain it in the system of its VIP."
     return Plan(expected=build_expected(cluster), outcome=outcome)
@@ -83,8 +83,8 @@ class _WorkerChange(RollingChange):
         super().__init__(cluster)
         self.rollout.batches.clear()
         self._node = cluster.request.node
-        self._ids = cluster.values[self._node]["switched_instances"]
-        self._is_pending = any(validation["apache_action"] != "none" for validation in cluster.validations.values())
+        self._ids = cluster.nodes[self._node].values["switched_instances"]
+        self._is_pending = any(node.validation["apache_action"] != "none" for node in cluster.nodes.values())
 
     def plan_drain(self) -> Plan:
         """Return the plan. Raises ValidationError."""
@@ -117,7 +117,7 @@ class _WorkerChange(RollingChange):
             remedy = "Wait for its start, or run steadfast.ha.tomcat"
             findings = [
                 NOT_READY.refuse("", f"{self._node}/{name} cannot take users: {instance['problems'][0]}", remedy)
-                for name, instance in self._cluster.states[self._node]["instances"].items()
+                for name, instance in self._cluster.nodes[self._node].state["instances"].items()
                 if instance["problems"] and not instance["is_stopped_by_hand"]
             ]
             require_acceptance(findings, self._cluster.request.acceptance)
@@ -148,13 +148,11 @@ class _WorkerChange(RollingChange):
     def _finish_plan(self) -> Plan:
         """Add the turns that make the change last. A check that fails before them leaves nothing behind."""
         cluster = self._cluster
-        if hosts := [
-            host for host, state in cluster.states.items() if state["drained"] != cluster.values[host]["drained"]
-        ]:
+        if hosts := [host for host, node in cluster.nodes.items() if node.state["drained"] != node.values["drained"]]:
             self.turns.append(Turn(self._node, {host: {} for host in hosts}, kind="drained"))
             self.steps.append(Step("all", "save which hosts are drained", "for later runs"))
         self._plan_apache_loads(is_forced=self._is_pending)
-        if hosts := [host for host in self._balancers if not cluster.validations[host]["is_recorded"]]:
+        if hosts := [host for host in self._balancers if not cluster.nodes[host].validation["is_recorded"]]:
             self.turns.append(Turn(self._node, {host: {} for host in hosts}, kind="expected"))
         return Plan(
             steps=self.steps,

@@ -38,7 +38,7 @@ def plan_restart(cluster: TomcatCluster) -> Plan:
     states = {host: state for host, state in cluster.states.items() if cluster.request.node in ("", host)}
     validations = copy.deepcopy(cluster.validations)
     for host, validation in validations.items():
-        for name, instance in cluster.states[host]["instances"].items():
+        for name, instance in cluster.nodes[host].state["instances"].items():
             if instance["running"] and host in states:
                 validation["instances"].setdefault(name, [_REASON])
             elif instance["running"]:
@@ -65,9 +65,11 @@ def plan_rotate(cluster: TomcatCluster) -> Plan:
         )
     refuse_other_changes(cluster, names)
     changes = {
-        name for entry in cluster.validations.values() for name in (*entry["tomcat_changes"], *entry["apache_changes"])
+        name
+        for node in cluster.nodes.values()
+        for name in (*node.validation["tomcat_changes"], *node.validation["apache_changes"])
     }
-    absent = [host for host in cluster.members if host not in cluster.params]
+    absent = [host for host in cluster.members if host not in cluster.nodes]
     if changes & {"ajp", "replication"}:
         text = "it is down, and would keep the former secret"
         findings = [
@@ -90,7 +92,7 @@ def plan_rotate(cluster: TomcatCluster) -> Plan:
 
 def list_down_balancers(cluster: TomcatCluster) -> list[str]:
     """Return the balancers that a run does not change: absent, or stopped by hand."""
-    configs = {host: config["balancer"] for host, config in cluster.configs.items() if config["balancer"]}
+    configs = {host: node.config["balancer"] for host, node in cluster.nodes.items() if node.config["balancer"]}
     return [
         host
         for host in cluster.shared_params["balancers"]
@@ -109,10 +111,10 @@ def refuse_other_changes(cluster: TomcatCluster, secrets: Collection[str] = (), 
     """Raise ValidationError if a verb would also apply the inventory. Without ``restarts``, only Apache gets files."""
     require_setup(cluster)
     findings = []
-    for host, validation in cluster.validations.items():
-        state = cluster.states[host]
-        expected = cluster.configs[host]["expected"]
-        changes = [*validation["apache_changes"], *(validation["tomcat_changes"] if restarts else ())]
+    for host, node in cluster.nodes.items():
+        state = node.state
+        expected = node.config["expected"]
+        changes = [*node.validation["apache_changes"], *(node.validation["tomcat_changes"] if restarts else ())]
         if state["tomcats"].keys() != expected["tomcats"].keys():
             changes.append("the list of Tomcats")
         # An interrupted run may have left a worker stopped.

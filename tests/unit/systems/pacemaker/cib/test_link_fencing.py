@@ -49,7 +49,7 @@ def build_cib(
         return {**state, "interfaces": interfaces} if machine.name == "db1" else state
 
     cluster.read_state = read_with_interfaces  # type: ignore[method-assign]
-    configuration = cluster.check().configs["db1"]["configuration"]
+    configuration = cluster.check().nodes["db1"].config["configuration"]
     desired = compose_variables(configuration, {}, {}, find_existing_objects(live).with_members(["db1", "db2"]))
     return merge_cib(live, desired, Scope.ADDITIVE).cib
 

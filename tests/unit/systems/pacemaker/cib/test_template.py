@@ -170,7 +170,7 @@ def test_the_role_renders_it_and_installs_what_its_agents_need(tmp_path: Path) -
     (tmp_path / "my.xml.j2").write_text(
         wrap("resources", '<primitive id="{{ pacemaker_cluster_name }}" class="stonith" type="fence_ipmilan"/>')
     )
-    config = make_run(playbook_dir=tmp_path, cib_template="my.xml.j2").check().configs["node1"]
+    config = make_run(playbook_dir=tmp_path, cib_template="my.xml.j2").check().nodes["node1"].config
     assert 'id="lab"' in config["cib_xml"]["text"]
     assert "ipmitool" in config["packages"]["agents"]
     (tmp_path / "my.xml.j2").write_text(wrap("tags", '<tag id="{{ pacemaker_node_name }}"/>'))

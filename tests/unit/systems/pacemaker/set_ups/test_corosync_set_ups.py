@@ -51,17 +51,17 @@ def test_corosync(
     text = (project / "roles/pacemaker/templates/corosync.conf.j2").read_text(encoding="utf-8")
     (tmp_path / "own.j2").write_text(text.replace(*edit))
     addresses = {f"node{n}": {"addresses": [f"10.0.0.{n}"]} for n in (1, 2) if variables is UDP}
-    config = make_run(2, addresses, tmp_path, config_template="own.j2", **variables).check().configs["node1"]
+    config = make_run(2, addresses, tmp_path, config_template="own.j2", **variables).check().nodes["node1"].config
     assert expected.items() <= parse_config(config["corosync_conf"]["text"]).keys.items()
 
 
 def test_more_packages() -> None:
-    config = make_run(agent_packages=["resource-agents", "lvm2"]).check().configs["node1"]
+    config = make_run(agent_packages=["resource-agents", "lvm2"]).check().nodes["node1"].config
     assert "lvm2" in config["packages"]["agents"]
 
 
 def test_sbd_with_a_tie_breaker() -> None:
-    config = make_run(2, sbd_enabled=True, quorum={"auto_tie_breaker": True}).check().configs["node1"]
+    config = make_run(2, sbd_enabled=True, quorum={"auto_tie_breaker": True}).check().nodes["node1"].config
     assert parse_config(config["corosync_conf"]["text"]).keys["quorum.auto_tie_breaker"] == "1"
 
 
@@ -73,7 +73,7 @@ def test_sbd_with_all_options_for_each_node() -> None:
         "SBD_WATCHDOG_TIMEOUT": 10,
     }
     by_host = {f"node{n}": {"sbd_devices": [f"/dev/loop{n}"], "sbd_watchdog": f"/dev/watchdog{n}"} for n in (1, 2)}
-    config = make_run(2, by_host, sbd_enabled=True, sbd_options=options).check().configs["node2"]
+    config = make_run(2, by_host, sbd_enabled=True, sbd_options=options).check().nodes["node2"].config
     expected = {**options, "SBD_DEVICE": "/dev/loop2", "SBD_WATCHDOG_DEV": "/dev/watchdog2"}
     settings = parse_environment(config["sbd"]["file"]["text"])
     assert {name: str(value) for name, value in expected.items()}.items() <= settings.items()

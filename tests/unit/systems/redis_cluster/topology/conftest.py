@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 import pytest
-from module_utils.systems.redis_cluster.change.topology.planner import Plan, plan_present
+from module_utils.systems.redis_cluster.change.topology.planner import TopologyPlan, plan_present
 from module_utils.systems.redis_cluster.change.topology.steps import (
     AcceptLoss,
     Announce,
@@ -175,7 +175,7 @@ class FakeCluster:
             self.add(instance.host, instance.port, instance.machine)
 
     def reconcile(self, desired: DesiredTopology, *, may_lose: bool = False, is_exact: bool = False) -> None:
-        """Plan and carry out until nothing is left to do, as the module does."""
+        """TopologyPlan and carry out until nothing is left to do, as the module does."""
         for _round in range(MAX_ROUNDS):
             plan = plan_present(desired, self.read_topology(desired), is_exact=is_exact)
             if not plan.steps:
@@ -201,7 +201,7 @@ class FakeCluster:
             assert member.is_joined
             assert member.serves_slots or member.master in {master.id for master in masters}
 
-    def run(self, plan: Plan, *, may_lose: bool = False) -> None:
+    def run(self, plan: TopologyPlan, *, may_lose: bool = False) -> None:
         for step in plan.steps[: plan.replan_after]:
             before = self.count_keys()
             self.apply(step)

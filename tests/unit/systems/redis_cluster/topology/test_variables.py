@@ -23,7 +23,7 @@ def build_topology_from_variables(**changes: Any) -> Any:
     if changes.get("cluster_network_enabled"):
         for variables in run.hosts.values():
             del variables["redis_cluster_address"]
-    values = run.compute_values().values["n1"]
+    values = run.compute_values().nodes["n1"].values
     return parse_desired_topology(values["connection"], values["goal"])
 
 

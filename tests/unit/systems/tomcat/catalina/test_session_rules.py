@@ -71,7 +71,7 @@ def test_a_filter_of_other_pages_is_not_checked() -> None:
 def test_the_context_that_orders_the_start_is_missed() -> None:
     cluster = render_cluster()
     config = get_instance(cluster)
-    instance = cluster.values["lb"]["instances"][0]
+    instance = cluster.nodes["lb"].values["instances"][0]
     assert check_start_order(parse_instance(instance, config)) == []
     config["server_xml"]["text"] = config["server_xml"]["text"].replace('path="/.steadfast"', 'path="/other"')
     assert check_start_order(parse_instance(instance, config))
@@ -80,7 +80,7 @@ def test_the_context_that_orders_the_start_is_missed() -> None:
 @pytest.mark.parametrize(("name", "lines"), WORKERS_FAULTS)
 def test_a_fault_in_workers_properties_is_found(name: str, lines: str) -> None:
     cluster = render_cluster()
-    cluster.configs["lb"]["balancer"]["steps"][0]["workers"]["text"] += lines
+    cluster.nodes["lb"].config["balancer"]["steps"][0]["workers"]["text"] += lines
     assert list(find_in_files(cluster).keys() - {"line-without-effect"}) == [name]
 
 

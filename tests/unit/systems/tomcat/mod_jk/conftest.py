@@ -26,6 +26,7 @@ from module_utils.systems.tomcat.config.mod_jk.parser import parse_live_files
 from module_utils.systems.tomcat.config.mod_jk.types import BalancerState
 from module_utils.systems.tomcat.read import ajp, drains, sessions, status
 from module_utils.systems.tomcat.read.balancer import read_balancer
+from pipeline_run import collect_configs
 from tomcat_cluster import get_instance, render_cluster
 
 MODULES = "/usr/lib/apache2/modules"
@@ -131,11 +132,11 @@ class LocalApache:
         self.cluster = render_cluster(
             every, **{**options, "mod_jk_properties": text, "mod_jk_maintain_seconds": 0, **variables}
         )
-        return Apache(self.run, self.cluster.configs["lb"]["balancer"])
+        return Apache(self.run, self.cluster.nodes["lb"].config["balancer"])
 
     def serve(self, *sites: dict[str, Any], **variables: Any) -> None:
         assert self.balancer(*sites, **variables).apply() == (True, "")
-        for server, host in zip(self.servers, self.cluster.configs):
+        for server, host in zip(self.servers, collect_configs(self.cluster)):
             instance = get_instance(self.cluster, host)
             parsed = parse_server(instance["server_xml"]["text"])
             server.instance = {
@@ -151,7 +152,7 @@ class LocalApache:
         assert poll(is_done, bool, 30, 0.1), self.problems()
 
     def read_state(self) -> BalancerState:
-        expected = self.cluster.configs["lb"]["expected"]["balancer"]
+        expected = self.cluster.nodes["lb"].config["expected"]["balancer"]
         parsed = parse_live_files(expected["layout"])
         members = status.try_read_members(parsed.status_url)
         return read_balancer(self.run, expected, parsed, members, absent=[], addresses=[self.address])

@@ -160,7 +160,7 @@ def test_https_comes_by_a_reload(local_apache: Any, certificates: list[dict[str,
     # refusals and warnings: as it is; the certificate of another name; a name that it never had
     for site, counts in (({}, [0, 0]), ({"tls": certificates[1]}, [1, 0]), ({"server_aliases": ["c"]}, [0, 1])):
         parsed = local_apache.balancer({**sites[0], **site}).parsed
-        findings = check_certificates(parsed.sites, local_apache.cluster.configs["lb"]["balancer"]["certificates"])
+        findings = check_certificates(parsed.sites, local_apache.cluster.nodes["lb"].config["balancer"]["certificates"])
         assert list(map(len, findings)) == counts
 
 

@@ -86,7 +86,7 @@ def test_only_what_is_mounted_is_listed(hosts: Hosts) -> None:
     assert parse_balancer(render_cluster(hosts)).workers.listed == ["loadbalancer", "jk-status"]
     cluster = render_cluster(hosts, ["mount-without-failover:app2"], mod_jk_uri_map=["/a app2"])
     assert parse_balancer(cluster).workers.listed == ["app2", "loadbalancer", "jk-status"]
-    assert "worker.maintain=10\n" in cluster.configs["lb"]["balancer"]["steps"][0]["workers"]["text"]
+    assert "worker.maintain=10\n" in cluster.nodes["lb"].config["balancer"]["steps"][0]["workers"]["text"]
 
 
 def test_the_file_of_the_tutorial_keeps_its_meaning() -> None:

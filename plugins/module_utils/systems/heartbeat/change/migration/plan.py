@@ -72,7 +72,7 @@ def plan_migration(cluster: HeartbeatCluster) -> Plan:
             ends_with_health=False,
             findings=findings,
         )
-    has_metrics = any(validation["metrics_reasons"] for validation in cluster.validations.values())
+    has_metrics = any(node.validation["metrics_reasons"] for node in cluster.nodes.values())
     return Plan(
         steps=_list_steps(nodes, order, peers, OURS),
         details={**details, "changes_metrics": has_metrics, "migration": "forward"},
@@ -84,7 +84,7 @@ def plan_migration(cluster: HeartbeatCluster) -> Plan:
 
 def _get_nodes(cluster: HeartbeatCluster) -> Nodes:
     """Return the migration state of each host. It is missing only after errors, which stop the run before the plan."""
-    return {host: node for host, validation in cluster.validations.items() if (node := validation["migration"])}
+    return {host: node for host, member in cluster.nodes.items() if (node := member.validation["migration"])}
 
 
 def _summarize(nodes: Nodes) -> str:

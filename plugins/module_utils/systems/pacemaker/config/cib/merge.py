@@ -5,8 +5,8 @@
 In every scope, secrets and the switches of operators stay unless they are declared: target-role, is-managed and
 maintenance of a resource, maintenance-mode of the cluster, attributes of nodes, and the constraints of a move.
 So do bans and bundles that were made by hand.
-An undeclared entry of a list, such as a constraint, is removed if the scope requires it, if it is in ``absent``, or if it
-depends on a removed object.
+An undeclared entry of a list, such as a constraint, is removed if the scope requires it, if it is in ``absent``,
+or if it depends on a removed object.
 """
 
 from __future__ import annotations

@@ -95,7 +95,7 @@ def _promote(peers: Peers, replica: NodeLine, move: Move) -> None:
         # With a login first. A frozen replica must not find the command later.
         with Client(replica.host, replica.port, peers.credentials) as peer:
             if move is Move.TAKE_OVER:
-                LOG.warning("No election has succeeded. %s takes over without a vote.", replica.address)
+                LOG.warning("%s has most writes, and takes over without a vote.", replica.address)
                 take_over(peer)
             else:
                 peer.call("CLUSTER", "FAILOVER", "FORCE")

@@ -95,6 +95,9 @@ def decide_move(survivors: Sequence[Survivor], *, is_overdue: bool) -> Move:
     if Standing.MAY_BE_NEWER not in standings:
         return Move.WAIT if Standing.SILENT in standings else Move.START
     # Without a majority of masters there is no election. A takeover is safe if no other replica can have the slots.
-    if is_overdue and not is_unknown and Standing.DOWN not in standings:
+    is_takeover_safe = not is_unknown and Standing.DOWN not in standings
+    # If the successor loses an election, it has to pause. A replica with fewer writes would win the next one.
+    positions = {(survivor.history, survivor.offset) for survivor in survivors}
+    if is_takeover_safe and (is_overdue or len(positions) > 1):
         return Move.TAKE_OVER
     return Move.ELECT

@@ -10,16 +10,16 @@
   block:
     - name: Run the tasks of the verb
       ansible.builtin.include_tasks: "{{ role_path }}/tasks/operate.yml"
-      when: __cluster_plan.changes and __cluster_verb != 'uninstall'
+      when: __cluster_plan.changes and 'uninstall' not in __cluster_plan.phases
 
     - name: Remove what the role has added
       ansible.builtin.include_tasks: ../../cluster/tasks/uninstall.yml
-      when: __cluster_plan.changes and __cluster_verb == 'uninstall'
+      when: "'uninstall' in __cluster_steps"
 
     - name: Check that clients are served
       ansible.builtin.include_tasks: ../../cluster/tasks/health.yml
       when: __cluster_plan.checks
 
-- name: Go on with the next phase, if the plan has one
-  ansible.builtin.include_tasks: ../../cluster/tasks/next_phase.yml
-  when: __cluster_plan.next_phase | length > 0
+- name: Go on with the next round, if the plan has one
+  ansible.builtin.include_tasks: ../../cluster/tasks/next_round.yml
+  when: "'next_round' in __cluster_plan.phases"

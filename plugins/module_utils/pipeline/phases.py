@@ -1,0 +1,41 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The phases whose tasks are in ``roles/cluster``, and the arguments of their steps."""
+
+from __future__ import annotations
+
+from typing import TypedDict
+
+from .plan import BasePhase
+
+
+class SharedPhase(BasePhase):
+    """The phases that several systems have."""
+
+    #: wait_healthy.yml. Its step has no row.
+    WAIT = "wait"
+    #: It has no task: its row says what stays as it is.
+    UNCHANGED = "unchanged"
+    #: remove_secrets.yml
+    REMOVE_SECRETS = "remove_secrets"
+    #: next_round.yml: the nodes are read again, and a further plan has the steps
+    NEXT_ROUND = "next_round"
+    #: uninstall.yml
+    UNINSTALL = "uninstall"
+
+
+class Wait(TypedDict):
+    """The arguments of a step that waits until its node is healthy."""
+
+    #: more arguments for SYSTEM_info
+    expected: object
+
+
+class RemoveSecrets(TypedDict, total=False):
+    """The arguments of a step that removes the secrets from hosts that have left the cluster, and are stopped."""
+
+    hosts: list[str]
+    #: files that go beside those of the footprint
+    more_files: list[str]
+    #: what to replace if a host keeps them, without a full stop
+    advice: str
