@@ -4,12 +4,9 @@
 
 from __future__ import annotations
 
-from pathlib import Path
 from typing import Any
 
-import jinja2
 import pytest
-import yaml
 from module_utils.systems.redis_cluster.change import validate
 from module_utils.uninstall.record import Record
 
@@ -34,11 +31,3 @@ def test_it_is_disabled_only_on_our_port_or_after_an_interrupted_installation(
     monkeypatch.setattr(validate, "read_record", lambda: record)
     config: Any = {"server": {"package_unit": "redis-server.service"}, "instances": [{"port": 7000}]}
     assert validate.must_disable_package_unit(config, is_new) == is_disabled
-
-
-@pytest.mark.parametrize("was_enabled", [False, True])
-def test_another_version_of_the_package_leaves_it_enabled(was_enabled: bool) -> None:
-    tasks = yaml.safe_load((Path(__file__).parents[4] / "roles/redis_cluster/tasks/install.yml").read_text())
-    (disable,) = (task for task in tasks[0]["block"] if "ansible.builtin.systemd_service" in task)
-    condition = jinja2.Environment().compile_expression(disable.get("when", "true"))
-    assert condition(__cluster_files={"validation": {"is_package_unit_enabled": was_enabled}}) != was_enabled

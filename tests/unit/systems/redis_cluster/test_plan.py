@@ -28,7 +28,7 @@ from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
 from pipeline_run import collect_arguments, list_turns
 from redis_servers import Servers
 from redis_world import HOSTS, PORTS, UNCHANGED, make_run, make_state
-from role_tasks import list_install_tasks, list_tasks, list_turn_tasks
+from role_tasks import ROLES, list_install_tasks, list_tasks, list_turn_tasks
 
 COPY_DATA = "Back up the data that instances would lose when they start"
 APPLY = "Write the files, start the new instances, and reload the others"
@@ -57,11 +57,12 @@ def make_plan(
     data: Any = (),
     accept: Any = (),
     is_extra: bool = True,
+    done: Any = (),
     **params: Any,
 ) -> Plan:
     """Return the plan for three machines with a master at 7000.
 
-    ``instance_changes`` applies to the state and the validation of every instance.
+    ``instance_changes`` applies to the state and the validation of every instance that ``done`` does not name.
     """
     states = {}
     validations = {}
@@ -73,7 +74,7 @@ def make_plan(
                 "id": host + port,
                 "is_master": port == "7000",
                 "slots": 1,
-                **dict(instance_changes),
+                **({} if f"{host}:{port}" in done else dict(instance_changes)),
             }
             for port in PORTS
         }
@@ -139,15 +140,42 @@ def test_a_restart_has_one_turn_for_each_instance_and_replicas_come_first() -> N
 
 
 def test_another_flavour_starts_with_snapshots() -> None:
-    result = make_plan(RESTART, "valkey", node={"is_installed": False})
-    node = {"validation": {"is_installed": False, "is_package_unit_enabled": True}}
-    installation = list_install_tasks("redis_cluster", result, __cluster_files=node, redis_cluster_source="")
+    result = make_plan(RESTART, "valkey", node={"is_installed": False, "is_package_unit_enabled": True})
+    installation = list_install_tasks("redis_cluster", result)
     assert (installation, list_tasks("redis_cluster", result)[0]) == (["install_packages", "retest"], "snapshot")
     assert (
         "redis_cluster_data_dir=/var/lib/steadfast-redis/before-"
         in collect_arguments(result, "snapshot")["n1"]["rollback"]
     )
     assert "snapshot" not in list_tasks("redis_cluster", make_plan(RESTART, "redis 7.0.16"))
+
+
+@pytest.mark.parametrize("was_enabled", [False, True])
+def test_another_version_of_the_package_leaves_its_service_enabled(was_enabled: bool) -> None:
+    result = make_plan(node={"is_installed": False, "is_package_unit_enabled": was_enabled})
+    assert bool(collect_arguments(result, "disable_new_service")) != was_enabled
+
+
+@pytest.mark.parametrize("action", ["reload", "restart"])
+def test_the_plan_after_its_first_step_is_the_rest(action: str) -> None:
+    """The steps of an instance leave it with nothing to do."""
+    done: list[str] = []
+    rest = [row for row in make_plan({"action": action}).rows if row.node != "cluster"]
+    assert len(rest) == 6
+    while rest:
+        done.append(rest.pop(0).node)
+        assert [row for row in make_plan({"action": action}, done=done).rows if row.node != "cluster"] == rest
+    assert not make_plan({"action": action}, done=done).steps
+
+
+def test_each_row_is_found_in_the_task_files() -> None:
+    """So one search leads from a printed plan to its tasks."""
+    text = "".join(path.read_text() for path in (ROLES / "redis_cluster/tasks").glob("*.yml")).lower()
+    node = {"writes_password": True, "support_files": ["/etc/a"]}
+    plans = [make_plan(RESTART, "valkey", node=node), make_plan({"action": "reload"}), make_plan({"action": "start"})]
+    actions = {row.action for plan in plans for row in (*plan.install_rows, *plan.rows)}
+    assert len(actions) > 8
+    assert [action for action in actions if action.lower() not in text] == []
 
 
 def test_the_plan_names_the_packages() -> None:
