@@ -19,11 +19,11 @@ from typing import Any, Optional
 import jinja2
 from checkup_world import judge_states
 from module_utils.catalogue.output import format_findings
-from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.plan import Plan, list_rows
 from module_utils.pipeline.planning.policy import list_warnings
 from module_utils.pipeline.render.quoting import quote_environment_value
 from module_utils.pipeline.rendered_files import add_header, format_mark
-from module_utils.pipeline.types import Cluster, Host, HostInput, Request
+from module_utils.pipeline.types import Cluster, Host, HostInput, Request, build_nodes
 from module_utils.systems.pacemaker.config.corosync.file import summarize_file
 from module_utils.systems.pacemaker.config.corosync.parser import index_nodes, parse_config
 from module_utils.systems.pacemaker.read.summary import summarize_cib
@@ -140,7 +140,9 @@ class Simulator:
                 parent[last] = value
             state["expectation"]["absent"] = self.variables["absent_members"]
             states[host] = check_node(state)
-        cluster = Cluster(members, params, states, inventory=self.variables.get("inventory", {}), request=self.request)
+        cluster = Cluster(
+            members, build_nodes(params, states), inventory=self.variables.get("inventory", {}), request=self.request
+        )
         values = PACEMAKER.compute_values(cluster)
         configs = {
             host: PACEMAKER.render_config(
@@ -173,10 +175,12 @@ class Simulator:
         """Carry out a run, or only its first steps."""
         cluster = self.check()
         plan = self._plan(cluster)
-        for phase, host in [(phase, host) for phase, hosts in plan.details["hosts"].items() for host in hosts][:steps]:
-            self._apply(
-                phase, next(machine for machine in self.machines if machine.name == host), cluster.nodes[host].config
-            )
+        # A turn restarts daemons with the files that they have, which changes nothing in this model.
+        changing = [step for step in plan.config_steps if step.action and not step.turn]
+        rows = list_rows(changing)[:steps]
+        for step in (step for step in changing if step.row in rows):
+            machine = next(machine for machine in self.machines if machine.name == step.host)
+            self._apply(step.phase.key, machine, cluster.nodes[step.host].config)
         return plan
 
     def _apply(self, phase: str, machine: Machine, config: Any) -> None:

@@ -7,14 +7,15 @@
   ansible.builtin.systemd_service:
     name: "{{ __pacemaker_layout.services[item] }}"
     state: stopped
-  loop: "{{ cluster_turn.services | reverse | list }}"
+  loop: "{{ __cluster_steps.stop_services.names }}"
+  when: "'stop_services' in __cluster_steps"
 
 - name: Upgrade the packages of corosync and Pacemaker
   ansible.builtin.include_tasks: ../../cluster/tasks/install_packages.yml
   vars:
     cluster_packages: "{{ __pacemaker_chosen_packages.cluster }}"
     cluster_package_state: latest
-  when: __cluster_files.validation.upgrades | length > 0
+  when: "'upgrade' in __cluster_steps"
 
 - name: Configure and start the cluster services
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/services.yml"

@@ -6,14 +6,14 @@
   steadfast.ha.pacemaker_cib:
     configuration: "{{ __cluster_files.config.configuration }}"
     xml: "{{ __cluster_files.config.cib_xml.text }}"
-    secrets: "{{ pacemaker_secrets }}"
-    scope: "{{ pacemaker_scope }}"
+    secrets: "{{ __pacemaker_params.secrets }}"
+    scope: "{{ __pacemaker_params.scope }}"
     nodes: "{{ __cluster_files.config.node_names.values() | list }}"
-    wait_timeout: "{{ pacemaker_operation_timeout }}"
+    wait_timeout: "{{ __pacemaker_params.operation_timeout }}"
   register: __pacemaker_cib
   # The plan has shown the diff.
   diff: false
-  when: inventory_hostname == __pacemaker_coordinator
+  when: "'cib' in __cluster_steps"
 
 - name: Stop if a declared resource could not be started
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
@@ -27,5 +27,5 @@
   steadfast.ha.pacemaker_node:
     action: remove
     node: "{{ item }}"
-  loop: "{{ __pacemaker_change.removed_nodes | map(attribute='name') | list }}"
-  when: inventory_hostname == __pacemaker_coordinator
+  loop: "{{ __cluster_steps.remove_from_cib.names }}"
+  when: "'remove_from_cib' in __cluster_steps"

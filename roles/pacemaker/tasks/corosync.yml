@@ -8,23 +8,24 @@
   ansible.builtin.systemd_service:
     name: "{{ __pacemaker_layout.services.pacemaker }}"
     state: stopped
-  when: inventory_hostname in __pacemaker_hosts.stop and not __cluster_plan.details.sbd.stops_with_pacemaker
+  when: "'stop_pacemaker' in __cluster_steps"
 
 - name: Stop corosync
   steadfast.ha.pacemaker_step:
     step: stop
     layout: "{{ __pacemaker_layout }}"
-  when: inventory_hostname in __pacemaker_hosts.stop
+  when: "'stop' in __cluster_steps"
 
 - name: Write corosync.conf and the key
   steadfast.ha.pacemaker_step:
     step: write
     content: "{{ __cluster_files.config.corosync_conf.content }}"
-    authkey: "{{ __cluster_values.by_host[inventory_hostname].authkey }}"
+    authkey: "{{ __pacemaker_values.authkey }}"
     layout: "{{ __pacemaker_layout }}"
+  when: "'write' in __cluster_steps"
 
 - name: Reload corosync everywhere
   ansible.builtin.command:
     cmd: corosync-cfgtool -R
   changed_when: true
-  when: inventory_hostname in __pacemaker_hosts.reload
+  when: "'reload' in __cluster_steps"

@@ -7,14 +7,14 @@
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
     cluster_turn_file: operation.yml
-  when: __cluster_verb in ['drain', 'undrain', 'move']
+  when: "'operation' in __cluster_plan.phases"
 
 - name: Restart one node at a time
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
     cluster_turn_file: restart_node.yml
-  when: __cluster_verb == 'restart'
+  when: "'restart' in __cluster_plan.phases"
 
 - name: Load the new secrets
   ansible.builtin.include_tasks: change.yml
-  when: __cluster_verb == 'rotate'
+  when: "'operation' not in __cluster_plan.phases and 'restart' not in __cluster_plan.phases"

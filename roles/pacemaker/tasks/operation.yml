@@ -4,9 +4,10 @@
 
 - name: Ask Pacemaker for the change, and wait until it is done
   steadfast.ha.pacemaker_node:
-    action: "{{ cluster_turn.action }}"
-    node: "{{ cluster_turn.node }}"
-    resource: "{{ cluster_turn.resource }}"
-    wait_timeout: "{{ pacemaker_operation_timeout }}"
+    action: "{{ __cluster_steps.operation.action }}"
+    node: "{{ __cluster_steps.operation.node }}"
+    resource: "{{ __cluster_steps.operation.resource }}"
+    wait_timeout: "{{ __cluster_steps.operation.timeout }}"
   register: __cluster_turn_result
   failed_when: false
+  when: "'operation' in __cluster_steps"

@@ -7,20 +7,21 @@
     name: "{{ __pacemaker_layout.services.pcsd }}"
     state: started
     enabled: true
-  when: &runs_pcsd not __cluster_values.by_host[inventory_hostname].is_pcsd_stopped
+  when: "'start_pcsd' in __cluster_steps"
 
 - name: Set the password of hacluster
   steadfast.ha.pacemaker_step: &login
     step: password
-    user: "{{ pacemaker_user }}"
-    password: "{{ __cluster_values.by_host[inventory_hostname].hacluster_password }}"
+    user: "{{ __pacemaker_layout.user }}"
+    password: "{{ __pacemaker_values.hacluster_password }}"
+  when: "'pcs_account' in __cluster_steps"
 
 # A token stays valid when the password changes, also that of a former member.
 - name: Revoke the tokens that pcsd has issued
   steadfast.ha.node_files:
     files:
-      - {path: ["{{ pacemaker_pcsd_dir }}/pcs_users.conf"], state: absent}
-  when: "'password' in __cluster_host.params.rotates"
+      - {path: ["{{ __pacemaker_layout.pcsd_dir }}/pcs_users.conf"], state: absent}
+  when: "'revoke_pcs' in __cluster_steps"
 
 - name: Authenticate pcs on all nodes
   steadfast.ha.pacemaker_step:
@@ -28,4 +29,4 @@
     pcs_hosts: "{{ __cluster_files.config.pcs_hosts }}"
   # pcs sends the tokens to all members, and two at once would disagree about their version.
   throttle: 1
-  when: *runs_pcsd
+  when: "'pcs_login' in __cluster_steps"

@@ -11,6 +11,7 @@
 - name: Open the port of qnetd, and make the settings of the machine
   vars:
     __cluster_node_scope: settings
+    __cluster_steps: "{{ __cluster_plan.steps[inventory_hostname] }}"
   when: __cluster_member.tags | default([]) | reject('eq', 'verify') | list | length > 0
   block:
     - name: Read the host, and plan the change
@@ -18,13 +19,13 @@
 
     - name: Install what the settings need
       ansible.builtin.include_tasks: ../../cluster/tasks/install_for_node.yml
-      when: __cluster_plan.has_steps and __cluster_plan.node.installs
+      when: __cluster_plan.has_steps and 'node_packages' in __cluster_steps
 
     - name: Read the host again, because a package can bring files that the settings change
       ansible.builtin.include_tasks: ../../cluster/tasks/plan_node.yml
       vars:
         cluster_done: packages
-      when: __cluster_plan.has_steps and __cluster_plan.node.installs
+      when: __cluster_plan.has_steps and 'node_packages' in __cluster_plan.phases
 
     - name: Make the settings
       when: __cluster_plan.has_steps and __cluster_plan.prepares
@@ -37,4 +38,4 @@
 
         - name: Check that these settings are in force
           ansible.builtin.include_tasks: ../../cluster/tasks/check_node.yml
-          when: __cluster_plan.node.checks_health
+          when: __cluster_plan.checks_node

@@ -5,10 +5,11 @@
 # The node of the last turn may not have caught up yet.
 - name: Wait until another node can be promoted
   steadfast.ha.pacemaker_node:
-    action: wait_replica
-    node: "{{ pacemaker_node_name }}"
-    wait_timeout: "{{ pacemaker_settle_timeout }}"
-  when: cluster_turn.needs_replica
+    action: "{{ __cluster_steps.wait_replica.action }}"
+    node: "{{ __cluster_steps.wait_replica.node }}"
+    wait_timeout: "{{ __cluster_steps.wait_replica.timeout }}"
+  changed_when: false
+  when: "'wait_replica' in __cluster_steps"
 
 # The restart of corosync stops and starts the units that require it. systemd finishes that even if the run is interrupted.
 - name: Hand the resources over, and restart corosync and Pacemaker
@@ -16,6 +17,7 @@
     name: "{{ __pacemaker_layout.services[item] }}"
     state: "{{ (item == 'corosync') | ternary('restarted', 'started') }}"
   loop: "{{ __pacemaker_change.services }}"
+  when: "'restart' in __cluster_steps"
 
 - name: Wait until the node is healthy
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"

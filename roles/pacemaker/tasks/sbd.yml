@@ -7,14 +7,12 @@
 - name: Write the new timeouts on the disks of SBD
   steadfast.ha.pacemaker_step:
     step: write_sbd_disks
-    disks: "{{ __cluster_plan.details.sbd.outdated_disks }}"
+    disks: "{{ __cluster_steps.renew_sbd_headers.disks }}"
     watchdog_timeout: "{{ __cluster_files.config.sbd.watchdog_timeout }}"
-  when:
-    - __cluster_plan.details.sbd.outdated_disks | length > 0
-    - inventory_hostname == __pacemaker_coordinator
+  when: "'renew_sbd_headers' in __cluster_steps"
 
 - name: Switch SBD on
-  when: __cluster_files.validation.sbd.files_differ and __cluster_files.config.sbd is not none
+  when: "'sbd_on' in __cluster_steps"
   block:
     - name: Write the drop-in for the unit of sbd
       steadfast.ha.node_files:
@@ -29,7 +27,7 @@
         dest: "{{ __cluster_files.config.sbd.file.path }}"
         content: "{{ __cluster_files.config.sbd.file.content }}"
         mode: "0644"
-        backup: "{{ __cluster_files.validation.sbd.is_foreign }}"
+        backup: "{{ __cluster_steps.sbd_on.needs_backup }}"
       diff: false
 
     - name: Let sbd start with corosync
@@ -39,7 +37,7 @@
         daemon_reload: true
 
 - name: Switch SBD off
-  when: __cluster_files.validation.sbd.files_differ and __cluster_files.config.sbd is none
+  when: "'sbd_off' in __cluster_steps"
   block:
     - name: Let corosync start without sbd
       ansible.builtin.systemd_service:
@@ -49,7 +47,7 @@
     - name: Remove the files of sbd
       steadfast.ha.node_files:
         files:
-          - {path: "{{ __cluster_files.validation.sbd.removed_paths }}", state: absent}
+          - {path: "{{ __cluster_steps.sbd_off.names }}", state: absent}
       diff: false
 
     - name: Reload systemd

@@ -6,11 +6,12 @@
 __pacemaker_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('pacemaker') }}"
 
 # Results of the steps up to the plan.
-__pacemaker_layout: "{{ __cluster_host.params.layout }}"
-__pacemaker_coordinator: "{{ __cluster_values.by_host[inventory_hostname].coordinator }}"
+__pacemaker_params: "{{ __cluster_files.config.params }}"
+__pacemaker_values: "{{ __cluster_files.config['values'] }}"
+__pacemaker_layout: "{{ __pacemaker_params.layout }}"
+__pacemaker_coordinator: "{{ __pacemaker_values.coordinator }}"
 __pacemaker_change: "{{ __cluster_files.config.change }}"
 __pacemaker_chosen_packages: "{{ __cluster_files.config.packages }}"
-__pacemaker_hosts: "{{ __cluster_plan.details.hosts }}"
 
 # What the system needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
 __pacemaker_names: "{{ [pacemaker_addresses] | flatten }}"

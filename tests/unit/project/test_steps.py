@@ -62,6 +62,8 @@ def expand(role: str, chain: Sequence[Task], text: str) -> str:
 
 
 def find_inputs(expressions: str) -> list[str]:
+    # A message may name a variable.
+    expressions = re.sub(r"'\w+ or \w+\\?'", "", expressions)
     names = [
         name
         for name in re.findall(r"(?<![\w.'])\w+", expressions)

@@ -15,7 +15,7 @@ from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
 from ...host.start_programs import StartPrograms
 from ...pipeline.rendered_files import RenderedFile
-from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Value
+from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Node, Value
 from .config.cib.types import Configuration, Location, Pairs, Secrets
 from .config.corosync.parser import Config as ParsedConfig
 from .config.distribution import Distribution, Packages
@@ -51,6 +51,8 @@ class VariableParams(CommonParams):
     corosync_logging: Pairs
     qdevice: Qdevice
     qnetd_ca: str
+    qnetd_database_dir: str
+    operation_timeout: int
     sbd_enabled: bool
     sbd_options: Pairs
     authkey: str
@@ -418,6 +420,7 @@ class NodeExport(TypedDict):
 
 
 PacemakerCluster = Cluster[Params, State, Values, Config, Validation]
+PacemakerNode = Node[Params, State, Values, Config, Validation]
 
 
 @dataclass(frozen=True)

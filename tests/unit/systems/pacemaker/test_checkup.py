@@ -17,6 +17,7 @@ from module_utils.catalogue.rule import apply_rules
 from module_utils.checkup.reserve import judge_reserve
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.planning.assessment import collect_facts
+from module_utils.pipeline.types import Cluster, build_nodes
 from module_utils.systems.pacemaker.adopt.variables import adopt_cluster
 from module_utils.systems.pacemaker.config import former_files, values
 from module_utils.systems.pacemaker.config.cib.export import Export
@@ -237,7 +238,8 @@ def test_a_peer_proves_that_a_newer_key_file_is_loaded(
     states["node2"]["corosync"]["is_key_loaded"] = False
     states["node1"]["corosync"]["is_key_loaded"] = is_old
     states["node1"]["nodes"]["node2"]["online"] = is_online
-    cluster = Mock(states=states, params={"node1": {"current_authkey": "a"}, "node2": {"current_authkey": key}})
+    params = {"node1": {"current_authkey": "a"}, "node2": {"current_authkey": key}}
+    cluster: Any = Cluster(list(params), build_nodes(params, states))
     assert values.is_key_loaded(cluster, "node2") == is_loaded
 
 

@@ -86,7 +86,7 @@ def test_that_refusal_can_be_accepted_for_one_run() -> None:
     with pytest.raises(ValidationError, match="-e ha_accept=no-replica-ready"):
         cluster.plan(states)
     cluster.request = Request(Acceptance(["no-replica-ready"], is_extra=True), "restart")
-    assert cluster.plan(states).turns
+    assert cluster.plan(states).is_rolling
 
 
 @pytest.mark.parametrize(

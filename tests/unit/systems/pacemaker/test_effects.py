@@ -151,7 +151,7 @@ def describe_plan(cluster: Simulator, **validation: Any) -> str:
         plan_input = cluster.check()
         decision = decide(
             PACEMAKER,
-            plan_input.add_results(validation={host: {**NOTHING_PENDING, **validation} for host in plan_input.params}),
+            plan_input.add_results(validation={host: {**NOTHING_PENDING, **validation} for host in plan_input.nodes}),
         )
     except ValidationError as error:
         return f"refused: {error}"
@@ -214,7 +214,7 @@ def describe_effect(cli: Cli, live: Element, cluster: Simulator, **variables: An
     assert validation["cib_changes"] or config["joining_nodes"]
     endings = list_endings("; ".join(validation["cib_moves"]))
     assert [finding["subject"] for finding in validation["findings"]] == endings
-    planned = plan_input.add_results(validation={**plan_input.validations, "db1": validation})
+    planned = plan_input.add_results(validation={"db1": validation})
     verdict = judge_plan(
         apply_rules(PACEMAKER.rules, collect_planned_facts(PACEMAKER, planned)), Results(), [], Acceptance()
     )

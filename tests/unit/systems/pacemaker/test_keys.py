@@ -55,7 +55,7 @@ def test_a_random_key_is_made_only_if_it_is_needed(variables: dict[str, Any], pa
     assert not set(list_keys(cluster).values()) & set(list_keys(cluster).values())
     assert [warning.split()[0] for warning in cluster.plan().warnings] == paths
     checked = cluster.check()
-    secrets = PACEMAKER.describe_footprint({}, checked.params["db1"], checked.nodes["db1"].config).secrets
+    secrets = PACEMAKER.describe_footprint({}, checked.nodes["db1"].params, checked.nodes["db1"].config).secrets
     assert [path for path in VARIABLES.values() if path in secrets] == paths
 
 

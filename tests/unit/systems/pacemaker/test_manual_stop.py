@@ -13,7 +13,7 @@ from module_utils.pipeline.plan import Plan
 from module_utils.systems.pacemaker.system import PACEMAKER
 from pacemaker_simulator import Simulator, judge
 from pacemaker_variables import NOTHING_PENDING
-from pipeline_run import decide, list_messages
+from pipeline_run import decide, list_messages, list_turns
 from role_tasks import list_tasks
 
 STOP_MESSAGE = "corosync.service was stopped by hand"
@@ -32,7 +32,7 @@ def stop_nodes(count: int, stopped: int = 1, **changes: Any) -> Simulator:
 
 def plan_with_validation(cluster: Simulator, **validation: Any) -> Plan:
     plan_input = cluster.check()
-    validations = {host: {**NOTHING_PENDING, **validation} for host in plan_input.params}
+    validations = {host: {**NOTHING_PENDING, **validation} for host in plan_input.nodes}
     return PACEMAKER.plan_change(plan_input.add_results(validation=validations))
 
 
@@ -52,7 +52,7 @@ def test_a_stopped_node_gets_its_files_and_no_start() -> None:
     assert [step.action for step in cluster.run().rows if step.node == "db3"] == ["write corosync.conf"]
     assert (cluster.machines[2].conf, cluster.machines[2].loaded) == (cluster.machines[0].conf, {})
     assert cluster.check().nodes["db3"].config["change"]["services"] == []
-    assert [turn.name for turn in plan_with_validation(cluster, upgrades=["pacemaker"]).turns] == ["db2", "db1"]
+    assert list_turns(plan_with_validation(cluster, upgrades=["pacemaker"])) == ["db2", "db1"]
 
 
 @pytest.mark.parametrize(

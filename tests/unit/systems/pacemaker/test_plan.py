@@ -83,6 +83,22 @@ def test_the_next_run_completes_any_interrupted_change(count: int, edits: list[t
     assert all(machine.node_id == number and machine.cib["resources"] == ["web0"] for machine, number in node_ids)
 
 
+@pytest.mark.parametrize("edit_kind", ["links", "totem"])
+def test_the_plan_after_its_first_step_is_the_rest(edit_kind: str) -> None:
+    """A node that has been stopped meanwhile takes another way: the test of interrupted changes has those."""
+    cluster = Simulator(3)
+    edit_inventory(cluster, edit_kind, 0)
+    rest = [(row.node, row.action) for row in cluster.plan().rows]
+    assert len(rest) > 2
+    # A file that is written but not loaded is written again.
+    for count in range(1, len(rest) + 1):
+        interrupted = copy.deepcopy(cluster)
+        interrupted.run(count)
+        repeated = [row for row in rest[:count] if row[1] == "write corosync.conf"]
+        rows = [(row.node, row.action) for row in interrupted.plan().rows]
+        assert [row for row in rows if row not in repeated] == rest[count:]
+
+
 @pytest.mark.parametrize("edit_kind", ["links", "order", "add", "totem"])
 def test_a_reloadable_change_restarts_nothing(edit_kind: str) -> None:
     cluster = Simulator(2)
@@ -174,7 +190,7 @@ def test_a_run_recovers_from_every_outage() -> None:
 def test_a_member_that_has_missed_a_new_key_restarts_alone() -> None:
     cluster = Simulator()
     cluster.machines[0].key = AUTHKEY
-    assert {step.node for step in cluster.run().rows} == {"db1"}
+    assert {row.node for row in cluster.run().rows if row.action != "change the CIB"} == {"db1"}
 
 
 def test_the_newest_cib_of_a_member_wins_only_while_the_cluster_is_down() -> None:
@@ -262,7 +278,7 @@ def test_a_new_machine_replaces_a_node_only_when_the_old_one_is_off(message: str
         node.update(pending=False, standby=False, maintenance=False)
     with pytest.raises(ValidationError, match=f"db3 has no files of this cluster.*{message}"):
         cluster.plan(overrides)
-    assert {step.node for step in cluster.run().rows} == {"db3"}
+    assert {row.node for row in cluster.run().rows if row.action != "change the CIB"} == {"db3"}
     assert (cluster.machines[2].node_id, cluster.machines[2].key) == (3, cluster.machines[0].key)
 
 
@@ -272,7 +288,7 @@ def test_an_offline_machine_is_touched_only_with_consent() -> None:
     for consent in ([], ["db3"]):
         cluster.variables.update(WITHOUT_DB3, removed_members=consent)
         plan = cluster.plan()
-        assert plan.details["hosts"]["remove"] == consent
+        assert [step.subject for step in plan.steps if step.phase.key == "remove"] == consent
         assert "remove db3 from the CIB" in [step.action for step in plan.rows]
 
 

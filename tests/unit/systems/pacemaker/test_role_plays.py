@@ -5,15 +5,18 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
+from module_utils.pipeline.plan import Step, describe_steps
 from module_utils.pipeline.planning.baseline import HEALTHY
+from module_utils.systems.pacemaker.change.node_steps import plan_pcs
+from module_utils.systems.pacemaker.change.phases import Phase
 from module_utils.systems.pacemaker.config.layout import DEFAULT_LAYOUT
 from pacemaker_simulator import Simulator
-from pacemaker_variables import NOTHING_PENDING
 from play_sandbox import FAILS, ROOT, UNREACHABLE, PlaySandbox
 
 VARIABLE_FILES = [str(ROOT / "roles/pacemaker" / name / "main.yml") for name in ("defaults", "vars")]
@@ -30,23 +33,15 @@ CALLS = (
 )
 
 
-def make_results(cluster: Simulator, *, pushes_cib: bool = False) -> dict[str, Any]:
+def make_results(cluster: Simulator, steps: Sequence[Step]) -> dict[str, Any]:
     """Return the results that plan.yml registers. All hosts get the config of the first."""
-    plan_input = cluster.check()
-    parts = dict.fromkeys(("installs", "prepares", "closes_firewall", "checks"), False)
+    nodes = cluster.check().nodes
+    config = nodes["db1"].config
+    parts = dict.fromkeys(("installs", "prepares", "checks"), False)
     return {
-        "__cluster_host": {"params": plan_input.params["db1"]},
-        "__cluster_values": {
-            "by_host": {host: {**values, "authkey": "KEY"} for host, values in plan_input.values.items()}
-        },
-        "__cluster_files": {"config": plan_input.nodes["db1"].config, "validation": NOTHING_PENDING},
-        "__cluster_plan": {
-            **parts,
-            "changes": True,
-            "details": {**cluster.plan().details, "pushes_cib": pushes_cib},
-            "turns": [],
-            "baseline": HEALTHY,
-        },
+        "__cluster_files": {"config": {**config, "values": {**config["values"], "authkey": "KEY"}}},
+        "__cluster_plan": {**parts, **describe_steps(steps, nodes), "changes": True, "baseline": HEALTHY},
+        "__cluster_steps": "{{ __cluster_plan.steps[inventory_hostname] }}",
     }
 
 
@@ -88,7 +83,7 @@ def test_a_restart_of_all_nodes_stops_when_one_node_fails(
         "play.yml",
         {CALLS[0]: {"*": {"placement": {}}}, CALLS[last_call]: answer},
         "db1 db2",
-        **make_results(cluster),
+        **make_results(cluster, [step for step in cluster.plan().steps if step.phase is not Phase.CIB]),
     )
     positions = [index for line in calls for index, call in enumerate(CALLS) if f": {call}" in line]
     assert positions == sorted(positions)
@@ -105,7 +100,7 @@ def test_a_rescue_keeps_all_hosts_when_a_resource_does_not_start(tmp_path: Path)
         "play.yml",
         {"__pacemaker_cib": {"*": {"not_started": ["web does not run"]}}},
         "db1 db2",
-        **make_results(Simulator(2), pushes_cib=True),
+        **make_results(Simulator(2), [Step(Phase.CIB, "db1")]),
     )
     assert "web does not run" in output
     assert "db1+db2" in output
@@ -121,7 +116,7 @@ def test_a_removed_quorum_device_leaves_no_failed_unit(tmp_path: Path) -> None:
         "tasks": [{"import_tasks": "services.yml"}],
     }
     sandbox.write(yaml.safe_dump([play]), "play.yml")
-    results = {**make_results(Simulator(1)), "__pacemaker_change": {"removes_qdevice": True, "services": []}}
+    results = make_results(Simulator(1), [Step(Phase.REMOVE_QDEVICE, "db1")])
     _code, output, calls = sandbox.play("play.yml", {}, "db1", **results)
     assert "reset-failed corosync-qdevice" in calls[-1], output
 
@@ -147,8 +142,10 @@ def test_a_pcsd_that_was_stopped_by_hand_is_not_started(tmp_path: Path) -> None:
     sandbox.write((ROOT / "roles/pacemaker/tasks/pcs.yml").read_text(), "pcs.yml")
     play = {"hosts": "all", "gather_facts": False, "vars_files": VARIABLE_FILES, "tasks": [{"import_tasks": "pcs.yml"}]}
     sandbox.write(yaml.safe_dump([play]), "play.yml")
-    results = make_results(Simulator(2))
-    results["__cluster_values"]["by_host"]["db2"]["is_pcsd_stopped"] = True
+    cluster = Simulator(2)
+    nodes = cluster.check().nodes
+    nodes["db2"].values["is_pcsd_stopped"] = True
+    results = make_results(cluster, [step for node in nodes.values() for step in plan_pcs(node)])
     _code, output, calls = sandbox.play("play.yml", {}, "db1 db2", **results)
     assert [call.partition(":")[0] for call in calls if "pcsd.service" in call] == ["db1"], output
 

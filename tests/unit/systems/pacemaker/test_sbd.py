@@ -21,7 +21,7 @@ from module_utils.systems.pacemaker.config.sbd import fencing
 from module_utils.systems.pacemaker.read import sbd_devices
 from pacemaker_simulator import Machine, Simulator
 from pacemaker_variables import NOTHING_PENDING, make_run
-from pipeline_run import collect_configs
+from pipeline_run import collect_arguments, collect_configs
 from role_tasks import list_tasks
 
 HEADER = {"uuid": "u", "watchdog_timeout": 5, "message_timeout": 10, "nodes": []}
@@ -217,9 +217,12 @@ def test_a_change_restarts_the_cluster_between_the_two_changes_of_the_cib() -> N
     change = {**SWITCH_ON, "disks": [make_disk()]}
     changes = {"db1": {**change, "withdrawn_ids": ["watchdog"]}, "db2": change, "db3": change}
     result = plan(Simulator(), changes, **DISK)
-    phases = [phase for phase, hosts in result.details["hosts"].items() if hosts]
-    assert phases == ["sbd_prepare", "maintenance_on", "stop", "sbd", "start", "maintenance_off"]
-    assert result.details["sbd"]["blank_disks"] == [0]
+    phases = list(dict.fromkeys(step.phase.key for step in result.steps if step.action))
+    assert phases == [
+        *("new_sbd_headers", "withdraw_sbd", "maintenance_on", "stop_pacemaker", "stop", "sbd_on"),
+        *("start", "maintenance_off", "cib"),
+    ]
+    assert collect_arguments(result, "new_sbd_headers") == {"db1": {"disks": {make_disk()["path"]: ""}}}
     order = ["sbd_prepare", "corosync", "sbd", "start", "cib"]
     assert [name for name in list_tasks("pacemaker", result) if name in order] == order
 
@@ -227,8 +230,8 @@ def test_a_change_restarts_the_cluster_between_the_two_changes_of_the_cib() -> N
 def test_a_node_that_joins_restarts_no_other() -> None:
     simulator = Simulator()
     simulator.machines[2].loaded = {}
-    hosts = plan(simulator, {"db3": SWITCH_ON}).details["hosts"]
-    assert (hosts["stop"], hosts["sbd"], hosts["start"]) == ([], ["db3"], ["db3"])
+    result = plan(simulator, {"db3": SWITCH_ON})
+    assert [list(collect_arguments(result, phase)) for phase in ("stop", "sbd_on", "start")] == [[], ["db3"], ["db3"]]
 
 
 def test_an_absent_member_would_count_as_fenced_without_sbd() -> None:
@@ -245,4 +248,4 @@ def test_new_nodes_must_not_take_the_quorum_from_nodes_with_the_watchdog_alone()
     with pytest.raises(ValidationError, match="SBD would reset them"):
         simulator.plan({"sbd/is_running": True})
     simulator.machines.pop()
-    assert simulator.plan({"sbd/is_running": True}).details["hosts"]["reload"]
+    assert collect_arguments(simulator.plan({"sbd/is_running": True}), "reload")

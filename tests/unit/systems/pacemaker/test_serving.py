@@ -120,7 +120,7 @@ def test_a_declared_resource_has_to_run(check_host: Any) -> None:
     assert "an operator has stopped it" in check_host("db2", stopped_facts)["problems"][0]
     assert "web-vip is stopped" in str(judge({"db2": check_host("db2", stopped_facts)})[1])
     cluster = Simulator(1, web_servers=[{**VARIABLES["web_servers"][0], "meta": {"target-role": "Stopped"}}])
-    assert cluster.check().params["db1"]["expected_resources"] == {}
+    assert cluster.check().nodes["db1"].params["expected_resources"] == {}
 
 
 def test_the_unit_of_an_init_script_does_not_show_whether_it_runs() -> None:

@@ -27,6 +27,7 @@ from module_utils.systems.pacemaker.read.summary import summarize_cib
 from module_utils.systems.pacemaker.system import PACEMAKER
 from module_utils.systems.pacemaker.verbs.plans import plan_restart
 from pacemaker_simulator import Simulator
+from pipeline_run import collect_arguments
 
 CIB = """<cib><configuration><crm_config>
   <cluster_property_set id="second"><nvpair id="a" name="stonith-enabled" value="true"/></cluster_property_set>
@@ -148,7 +149,7 @@ def test_lost_disks_in_verify_and_before_each_stop(
             with pytest.raises(ValidationError, match="sbd-may-reset"):
                 plan()
         cluster.request = Request(acceptance=Acceptance(["sbd-may-reset"], is_extra=True))
-    assert cluster.plan(overrides).details["sbd"]["stops_with_pacemaker"] != survives
+    assert bool(collect_arguments(cluster.plan(overrides), "stop_pacemaker")) == survives
 
 
 DEVICES = """<cib><configuration><resources>
@@ -168,12 +169,16 @@ def test_a_removed_member_loses_what_the_cluster_uses_now(removed: list[str], is
     cluster.variables["inventory"] = {"db3": {}}
     summary = summarize_cib(fromstring(DEVICES))
     plan = cluster.plan({f"cib/{key}": summary[key] for key in ("secrets", "fence_key_files")})
-    leaving = plan.details["leaving"]
+    if not removed:
+        assert not collect_arguments(plan, "remove_secrets")
+        assert "password of board" in str(plan.warnings)
+        return
+    (leaving,) = collect_arguments(plan, "remove_secrets").values()
     expected = ["/etc/cluster/fence_xvm.key", "/etc/corosync/authkey", "/var/lib/pacemaker/pengine/pe-*"]
-    assert {*expected, "/var/lib/pacemaker/cib/cib*", "/var/log/pacemaker/pacemaker.log*"} <= set(leaving["secrets"])
-    assert {"/root/.ssh/id", "/etc/pacemaker/authkey"}.isdisjoint(leaving["secrets"])
+    assert {*expected, "/var/lib/pacemaker/cib/cib*", "/var/log/pacemaker/pacemaker.log*"} <= set(leaving["more_files"])
+    assert {"/root/.ssh/id", "/etc/pacemaker/authkey"}.isdisjoint(leaving["more_files"])
     for name in ("pacemaker_rotate", "password of board", "pacemaker_fence_xvm_key", "/root/.ssh/id"):
         assert name in leaving["advice"]
-    assert (leaving["advice"] in str(plan.warnings)) != bool(removed)
+    assert leaving["advice"] not in str(plan.warnings)
     assert "/root/.ssh/id" in str(plan.warnings)
     assert "Zq7x" not in repr(plan)

@@ -16,6 +16,7 @@ from module_utils.systems.pacemaker.config.template_record import parse_record
 from module_utils.systems.pacemaker.rules.template import RULES
 from module_utils.systems.pacemaker.system import PACEMAKER
 from pacemaker_simulator import Simulator
+from pipeline_run import collect_arguments
 from rule_examples import pacemaker as examples
 
 DUMMY = 'class="ocf" provider="pacemaker" type="Dummy"'
@@ -41,7 +42,7 @@ def plan_record(template: str, present: Any) -> Any:
     cluster = Simulator(2, cib_xml=template)
     overrides = {"template_record": present}
     files = cluster.check(overrides).nodes["db1"].config["record_files"]
-    assert cluster.plan(overrides).details["hosts"]["record"] == (["db1", "db2"] if files else [])
+    assert list(collect_arguments(cluster.plan(overrides), "record")) == (["db1", "db2"] if files else [])
     return parse_record(files[-1]["content"]) if files else None
 
 

@@ -18,6 +18,7 @@ from module_utils.systems.pacemaker.verbs.plans import plan_rotate
 from module_utils.systems.pacemaker.verbs.predictions import predict_verb
 from pacemaker_simulator import Simulator
 from pacemaker_variables import NOTHING_PENDING
+from pipeline_run import list_turns
 from role_tasks import list_turn_tasks
 
 RECORDED = Path(__file__).parent / "recorded"
@@ -52,7 +53,7 @@ def test_predictions(verb: str, node: str, answers: list[str], error: str) -> No
 def test_a_restart_keeps_the_quorum() -> None:
     cluster = Simulator()
     cluster.request = Request(verb="restart")
-    assert len(cluster.plan(NO_OBJECTION).turns) == 3
+    assert len(list_turns(cluster.plan(NO_OBJECTION))) == 3
     cluster.machines[2].loaded = {}
     cluster.machines[2].manual_stop = "stopped by hand"
     with pytest.raises(ValidationError, match="loses its quorum"):

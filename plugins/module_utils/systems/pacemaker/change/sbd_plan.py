@@ -14,8 +14,9 @@ from ....pipeline.plan import Step
 from ..config.sbd.disks import describe_reset_danger, needs_pacemaker
 from ..config.sbd.fencing import DISK_DEVICE, compute_message_timeout
 from ..config.sbd.types import Disk, Header
-from ..types import PacemakerCluster
+from ..types import PacemakerCluster, PacemakerNode
 from . import gates
+from .phases import Disks, Names, Phase, SbdOn
 from .preconditions import ClusterChange
 
 
@@ -43,26 +44,38 @@ def plan_sbd(cluster: PacemakerCluster, coordinator: str) -> SbdPlan:
     plan = SbdPlan()
     _plan_disks(cluster, coordinator, plan)
     plan.restarts_cluster = any(
-        (change["reasons"] or plan.outdated_disks or plan.blank_disks) and _stays_up(cluster, host)
+        (change["reasons"] or plan.outdated_disks or plan.blank_disks) and _stays_up(cluster.nodes[host])
         for host, change in changes.items()
     )
+    if plan.blank_disks:
+        for node in cluster.nodes.values():
+            paths = [node.validation["sbd"]["disks"][position]["path"] for position in plan.blank_disks]
+            plan.first_steps.append(Step(Phase.CHECK_SBD_HEADERS, node.host, arguments=Names(names=paths)))
     if withdrawn := changes[coordinator]["withdrawn_ids"]:
         action = f"remove {', '.join(withdrawn)} from the CIB"
-        plan.first_steps.append(Step(coordinator, action, "no node may count as fenced by SBD while that changes"))
-    for host, change in changes.items():
-        if change["files_differ"] or (change["reasons"] and _stays_up(cluster, host)):
-            action = "set up sbd" if cluster.nodes[host].config["sbd"] else "disable sbd, and remove its settings"
-            plan.last_steps.append(Step(host, action, shorten_reasons(change["reasons"]) or "its files differ"))
+        reason = "no node may count as fenced by SBD while that changes"
+        plan.first_steps.append(Step(Phase.WITHDRAW_SBD, coordinator, action, reason, arguments=Names(names=withdrawn)))
+    for node in cluster.nodes.values():
+        change = node.validation["sbd"]
+        if change["files_differ"] or (change["reasons"] and _stays_up(node)):
+            plan.last_steps.append(_plan_switch(node))
     plan.findings += _check_members(cluster, coordinator, plan)
     return plan
 
 
-def _stays_up(cluster: PacemakerCluster, host: str) -> bool:
-    """Return whether corosync runs on a host, and does not stop there for another reason."""
-    return (
-        bool(cluster.nodes[host].state["corosync"]["loaded"])
-        and cluster.nodes[host].config["change"]["action"] != "start"
-    )
+def _plan_switch(node: PacemakerNode) -> Step:
+    """Return the step that switches SBD on or off on a node, or gives it new settings."""
+    change = node.validation["sbd"]
+    reason = shorten_reasons(change["reasons"]) or "its files differ"
+    if node.config["sbd"]:
+        return Step(Phase.SBD_ON, node.host, "set up sbd", reason, arguments=SbdOn(needs_backup=change["is_foreign"]))
+    arguments = Names(names=change["removed_paths"])
+    return Step(Phase.SBD_OFF, node.host, "disable sbd, and remove its settings", reason, arguments=arguments)
+
+
+def _stays_up(node: PacemakerNode) -> bool:
+    """Return whether corosync runs on a node, and does not stop there for another reason."""
+    return bool(node.state["corosync"]["loaded"]) and node.config["change"]["action"] != "start"
 
 
 def _check_agreement(cluster: PacemakerCluster, coordinator: str) -> Iterator[str]:
@@ -163,10 +176,18 @@ def _plan_disks(cluster: PacemakerCluster, coordinator: str, plan: SbdPlan) -> N
             continue
         if disk["header"] is None:
             plan.blank_disks.append(position)
-            plan.first_steps.append(Step(coordinator, f"write SBD's header on {disk['path']}", "the disk is blank"))
+            action = f"write SBD's header on {disk['path']}"
+            arguments = Disks(disks={disk["path"]: ""})
+            plan.first_steps.append(
+                Step(Phase.NEW_SBD_HEADERS, coordinator, action, "the disk is blank", arguments=arguments)
+            )
         elif not _has_timeouts(disk["header"], timeout):
             plan.outdated_disks[disk["path"]] = disk["header"]["uuid"]
-            plan.last_steps.append(Step(coordinator, f"renew SBD's header on {disk['path']}", "its timeouts change"))
+            action = f"renew SBD's header on {disk['path']}"
+            arguments = Disks(disks={disk["path"]: disk["header"]["uuid"]})
+            plan.last_steps.append(
+                Step(Phase.RENEW_SBD_HEADERS, coordinator, action, "its timeouts change", arguments=arguments)
+            )
 
 
 def _has_timeouts(header: Header, timeout: int) -> bool:

@@ -4,31 +4,24 @@
 
 from __future__ import annotations
 
-from typing import TypedDict
-
+from ....pipeline.phases import RemoveSecrets
 from ..types import Config, State
 from . import layout as paths
 from .keys import KEY_KINDS
 
 
-class LeavingDetails(TypedDict):
-    """For the tasks that remove members."""
+def describe_leaving(config: Config, state: State) -> RemoveSecrets:
+    """Return the secrets of the cluster as a member knows them. The record of the leaving node may be older.
 
-    #: patterns of files. They go whoever has set the cluster up: the operator has asked for the removal.
-    secrets: list[str]
-    #: what to do about a node that keeps them
-    advice: str
-
-
-def describe_leaving(config: Config, state: State) -> LeavingDetails:
-    """Return the secrets of the cluster as a member knows them. The record of the leaving node may be older."""
+    The files go whoever has set the cluster up: the operator has asked for the removal.
+    """
     layout = config["params"]["layout"]
     secrets = [*paths.list_cluster_secrets(layout), *_list_shared_keys(config, state)]
     if state["corosync"]["file"]["secret_keys"]:
         secrets.append(paths.get_config_path(layout))
     if state["cib"]["secrets"]:
         secrets += paths.CIB_TRACES
-    return LeavingDetails(secrets=secrets, advice=_advise_rotation(config, state))
+    return RemoveSecrets(more_files=secrets, advice=_advise_rotation(config, state))
 
 
 def list_foreign_keys(state: State) -> list[str]:

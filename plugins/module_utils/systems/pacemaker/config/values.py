@@ -38,7 +38,7 @@ def compute_values(cluster: PacemakerCluster) -> dict[str, Values]:
     # A machine that is set aside joins as a new one.
     stopped = [host for host, state in cluster.states.items() if state["manual_stop"] and host not in identity.resets]
     records = [state["template_record"] for state in cluster.states.values()]
-    present = [node for node in nodes if node["host"] in cluster.params.keys() - stopped]
+    present = [node for node in nodes if node["host"] in cluster.nodes.keys() - stopped]
     return {
         host: Values(
             nodes=nodes,

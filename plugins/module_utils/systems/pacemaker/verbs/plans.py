@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import dataclasses
-from typing import TypedDict, cast
+from typing import TypedDict
 
 from ....catalogue.finding import Finding
 from ....catalogue.output import format_problem
@@ -13,10 +13,12 @@ from ....pipeline.errors import shorten_reasons
 from ....pipeline.operations import vip_verbs
 from ....pipeline.operations.verbs import Verb
 from ....pipeline.operations.vip_verbs import REQUESTED, Nodes
+from ....pipeline.phases import SharedPhase, Wait
 from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.refusal import require_acceptance
 from ..change import gates
-from ..change.plan import Details, plan_change
+from ..change.phases import Operation, Phase
+from ..change.plan import plan_change
 from ..change.preconditions import ClusterChange
 from ..change.sbd_plan import refuse_stops_without_disks
 from ..config.corosync.parser import index_nodes
@@ -25,7 +27,7 @@ from ..config.nodes import get_own_name, list_available_nodes, list_resources_on
 from ..read.cluster import list_drained
 from ..read.replicas import refuse_demotion
 from ..rules.local import can_start_all
-from ..types import PacemakerCluster, State
+from ..types import PacemakerCluster, PacemakerNode, State
 
 _SYSTEM = "pacemaker"
 
@@ -73,10 +75,19 @@ def plan_restart(cluster: PacemakerCluster) -> Plan:
     require_acceptance([*findings, *refuse_stops_without_disks(cluster, order)], cluster.request.acceptance)
     expected = _build_expected(cluster.nodes[order[0]].state)
     has_primary = any(clone["promoted"] for clone in cluster.nodes[order[0]].state["clones"].values())
-    turn = {"expected": expected, "needs_replica": has_primary and gates.is_replica_needed(cluster.request.acceptance)}
+    steps = []
+    for host in order:
+        turn = Turn(host)
+        params = cluster.nodes[host].params
+        if has_primary and gates.is_replica_needed(cluster.request.acceptance):
+            wait = Operation(
+                action="wait_replica", node=params["node_name"], resource="", timeout=params["settle_timeout"]
+            )
+            steps.append(Step(Phase.WAIT_REPLICA, host, arguments=wait, turn=turn))
+        steps.append(dataclasses.replace(_build_step(cluster, host, Phase.RESTART), turn=turn))
+        steps.append(Step(SharedPhase.WAIT, host, arguments=Wait(expected=expected), turn=turn))
     return Plan(
-        steps=[_build_step(cluster, host) for host in order],
-        turns=[Turn(host, {host: turn}) for host in order],
+        steps=steps,
         expected=dict.fromkeys(cluster.states, expected),
         outcome=f"corosync and Pacemaker were restarted on {', '.join(order)}.",
     )
@@ -87,23 +98,25 @@ def plan_rotate(cluster: PacemakerCluster) -> Plan:
     # An interrupted rotation may have stopped all nodes.
     if not any(state["cib"]["in_run_maintenance"] for state in cluster.states.values()):
         vip_verbs.require_cluster(_SYSTEM, cluster.states)
-    vip_verbs.require_no_pending_changes(_SYSTEM, {host: _list_other_changes(cluster, host) for host in cluster.nodes})
+    vip_verbs.require_no_pending_changes(
+        _SYSTEM, {host: _list_other_changes(node) for host, node in cluster.nodes.items()}
+    )
     plan = plan_change(cluster)
     params = cluster.shared_params
-    hosts = cast(Details, plan.details)["hosts"]
+    phases = {step.phase for step in plan.steps}
     changed = {
         "key": any(node.params["current_authkey"] != node.values["authkey"] for node in cluster.nodes.values()),
-        "tokens of pcs": bool(hosts["pcs"]),
+        "tokens of pcs": Phase.PCS_ACCOUNT in phases,
         f"password of {params['layout']['user']}": any(
             node.validation["new_password"] for node in cluster.nodes.values()
         ),
-        "certificate": bool(hosts["certificate"]),
+        "certificate": Phase.CERTIFICATE in phases,
     }
     outcome = f"Replaced: {', '.join(name for name, is_new in changed.items() if is_new) or 'nothing'}."
     if "key" in params["rotates"] and not changed["key"]:
         outcome += " To replace the key, change pacemaker_authkey first."
     consent = ""
-    if any(_has_new_password(cluster, host) for host in cluster.nodes):
+    if any(map(_has_new_password, cluster.nodes.values())):
         consent = f"{params['layout']['user']} can have only one password. Logins to pcsd with the former one will fail"
     return dataclasses.replace(plan, report="", consent=consent, outcome=outcome)
 
@@ -129,16 +142,16 @@ def _plan_operation(cluster: PacemakerCluster, action: str, resources: list[str]
     """Return the plan that runs the module pacemaker_node once for each of ``resources``; '' stands for the node."""
     host = cluster.request.node
     state = cluster.nodes[host].state
-    step = _build_step(cluster, host)
-    plan = Plan(expected=dict.fromkeys(cluster.states, _build_expected(state)), outcome=outcome)
-    turns = [
-        Turn(name or host, {host: {"action": action, "node": get_own_name(state), "resource": name}})
-        for name in resources
-    ]
-    return dataclasses.replace(plan, steps=[step], turns=turns) if turns else plan
+    step = _build_step(cluster, host, Phase.OPERATION)
+    timeout = cluster.nodes[host].params["operation_timeout"]
+    steps = []
+    for name in resources:
+        operation = Operation(action=action, node=get_own_name(state), resource=name, timeout=timeout)
+        steps.append(dataclasses.replace(step, arguments=operation, turn=Turn(name or host)))
+    return Plan(steps=steps, expected=dict.fromkeys(cluster.nodes, _build_expected(state)), outcome=outcome)
 
 
-def _build_step(cluster: PacemakerCluster, host: str) -> Step:
+def _build_step(cluster: PacemakerCluster, host: str, phase: Phase) -> Step:
     """Return the step of a host. Raises ValidationError if the prediction speaks against it."""
     state = cluster.nodes[host].state
     verb = cluster.request.verb
@@ -152,7 +165,7 @@ def _build_step(cluster: PacemakerCluster, host: str) -> Step:
     require_acceptance(refusals, cluster.request.acceptance)
     effects = shorten_reasons([*prediction["replica_errors"], *prediction["effects"]])
     pause = "no answer between stop and start: " if prediction["has_pause"] else ""
-    return Step(host, verb, REQUESTED, pause + effects or "nothing")
+    return Step(phase, host, verb, REQUESTED, pause + effects or "nothing")
 
 
 def _build_expected(state: State) -> _InfoArguments:
@@ -170,13 +183,12 @@ def _check_quorum_without(cluster: PacemakerCluster, host: str) -> list[Finding]
     return [gates.STEP_LOSES_QUORUM.refuse("", text, "Start the other nodes first", subject=host)]
 
 
-def _has_new_password(cluster: PacemakerCluster, host: str) -> bool:
-    return cluster.nodes[host].validation["new_password"] == "declared"  # noqa: S105 - a kind, no secret
+def _has_new_password(node: PacemakerNode) -> bool:
+    return node.validation["new_password"] == "declared"  # noqa: S105 - a kind, no secret
 
 
-def _list_other_changes(cluster: PacemakerCluster, host: str) -> list[str]:
+def _list_other_changes(node: PacemakerNode) -> list[str]:
     """Return what the plan of the main playbook would change on a host, beside the secrets to rotate."""
-    node = cluster.nodes[host]
     params = node.params
     validation = node.validation
     has_new_key = params["current_authkey"] != node.values["authkey"]
@@ -191,7 +203,7 @@ def _list_other_changes(cluster: PacemakerCluster, host: str) -> list[str]:
         "SBD has to restart": validation["sbd"]["reasons"],
         "the members change": config["change"]["removed_nodes"] or node.values["reset_reason"],
         "the key changes": has_new_key and "key" not in params["rotates"],
-        "the password changes": _has_new_password(cluster, host) and "password" not in params["rotates"],
+        "the password changes": _has_new_password(node) and "password" not in params["rotates"],
     }
     return [text for text, is_pending in changes.items() if is_pending]
 
