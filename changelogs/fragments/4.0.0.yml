@@ -18,6 +18,9 @@ breaking_changes:
     Step 4 of the upgrade - expect these restarts, one node at a time. heartbeat hands over its groups, and restarts; the services of a group restart with each
     move. Each Tomcat restarts. keepalived, Apache, Redis, Elasticsearch, corosync, Pacemaker and their resources go on.
   - >-
+    make - the targets of a clone, such as ``make rehearse``, run on Python 3.15 and ansible-core 2.22. They download that Python if the machine has none.
+    Without access to the internet, install it first. The collection itself still runs on ansible-core 2.16 and newer.
+  - >-
     all roles - verify fails if the cluster would not survive the loss of a node, also if you have stopped or drained the standby, or have named it in
     ``SYSTEM_absent_members``. If a schedule or a play verifies during such work, accept the findings that the error names, such as
     ``-e ha_accept=no-standby``. Main runs, verbs and ``maintain`` still only warn.
@@ -31,6 +34,8 @@ breaking_changes:
     redis_cluster - in AWX, a backup into the directory or the container of the job is refused, because AWX deletes both. Set ``ha_backup`` to a mounted volume.
 
 minor_changes:
+  - all roles - each task that changes a node has a row in the plan. So some plans have more rows than before, for the same work.
+  - all roles - a run with nothing to do makes one module call less on each node.
   - all roles - the records on the nodes have a format number. A file of a newer version is refused, and no longer called damaged. See ``docs/stored-files.md``.
   - redis_cluster - a backup records the checksums of its snapshots, and a restore compares them first.
 

@@ -30,7 +30,7 @@ from module_utils.systems.redis_cluster.change.instance.snapshot import LoadErro
 from module_utils.systems.redis_cluster.change.starts import DataHolder, plan_starts
 from module_utils.systems.redis_cluster.change.topology.execute import Executor
 from module_utils.systems.redis_cluster.change.topology.migrate import Pace, Progress
-from module_utils.systems.redis_cluster.change.topology.planner import Plan, plan_present
+from module_utils.systems.redis_cluster.change.topology.planner import TopologyPlan, plan_present
 from module_utils.systems.redis_cluster.change.topology.reconcile import Outcome, reconcile
 from module_utils.systems.redis_cluster.change.topology.takeover import take_over
 from module_utils.systems.redis_cluster.config.desired import DesiredTopology, build_desired_topology
@@ -225,7 +225,7 @@ class Servers:
     def operate(
         self,
         desired: DesiredTopology,
-        planner: Optional[Callable[[DesiredTopology, Topology], Plan]] = None,
+        planner: Optional[Callable[[DesiredTopology, Topology], TopologyPlan]] = None,
         max_slots: int = 0,
         timeout: float = 30,
     ) -> Outcome:

@@ -220,7 +220,7 @@ VARIABLES = [
     ("keep_clear_port", True, "restart"),
     ("tls_enabled", False, "restart"),
     ("config", {"rename-command": ["CONFIG other", "ACL hidden"]}, "restart"),
-    ("former_passwords", [1234567890123456], "reload"),
+    ("former_passwords", ["1234567890123456"], "reload"),
     ("maxmemory", "64mb", "reload"),
     ("config", {"rename-command": ['CONFIG ""', 'ACL ""']}, "restart"),
     ("users", [{"name": "app", "passwords": [PASSWORD]}], "restart"),

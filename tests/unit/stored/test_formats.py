@@ -53,9 +53,9 @@ def list_files(*names: str) -> list[Any]:
 
 
 def is_contained(stored: Any, opened: Any) -> bool:
-    """A reader may add keys with their defaults. It drops only before_stop: the uninstall has these commands itself."""
+    """A reader may add keys with their defaults. It drops only keys that say nothing about the node."""
     if isinstance(stored, dict):
-        return all(key in opened and is_contained(stored[key], opened[key]) for key in stored.keys() - {"before_stop"})
+        return all(key in opened and is_contained(stored[key], opened[key]) for key in stored.keys() - {"before_stop", "is_by_cluster"})
     return bool(stored == opened)
 
 

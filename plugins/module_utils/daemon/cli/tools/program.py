@@ -68,10 +68,18 @@ def _stop_daemon(call: Call, pid: int | None) -> Result:
     if pid is not None:
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, signal.SIGTERM)
-        # A process that has ended has no program, even before its parent has noticed.
-        while os.path.exists(f"/proc/{pid}/exe"):
+        while _is_running(pid):
             time.sleep(0.05)
     return Result(0, message=message)
+
+
+def _is_running(pid: int) -> bool:
+    """Return whether a process runs. One that has ended stays in /proc as a zombie until its parent notices."""
+    try:
+        with open(f"/proc/{pid}/stat", "rb") as status:
+            return status.read().rpartition(b")")[2].split()[0] != b"Z"
+    except (FileNotFoundError, ProcessLookupError):
+        return False
 
 
 def _reload_daemon(call: Call, pid: int | None) -> Result:
