@@ -56,7 +56,9 @@ class Acceptance:
 
     def _format_way(self, names: Sequence[str], findings: Sequence[Finding]) -> str:
         needs_consent = any(finding.refusal == "consent" for finding in findings)
-        if not needs_consent and not self.is_extra:
+        # A drain or a stop by hand ends. In the inventory, its name would also hide a later fault.
+        is_passing = any(finding.is_intended for finding in findings)
+        if not (needs_consent or is_passing or self.is_extra):
             return f"To accept that, write this into the group's variables: {VARIABLE}: {json.dumps(names)}"
         if all(_PLAIN_NAME.fullmatch(name) for name in names):
             option = f"-e {VARIABLE}={','.join(names)}"

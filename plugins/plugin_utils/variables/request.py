@@ -7,7 +7,7 @@ from __future__ import annotations
 import dataclasses
 from collections.abc import Callable, Collection
 
-from ...module_utils.pipeline.errors import ValidationError, suggest
+from ...module_utils.pipeline.errors import ErrorMessage, ValidationError, find_nearest, suggest
 from ...module_utils.pipeline.operations.verbs import VARIABLES, parse_request
 from ...module_utils.pipeline.system import AnySystem
 from ...module_utils.pipeline.types import Request, Variables
@@ -34,5 +34,8 @@ def read_request(
     variables = dict(resolve_variables(load_entry_point("cluster", "verb"), task_vars, template))
     if "__maintain_node" in task_vars:
         variables["ha_node"] = str(template(task_vars["__maintain_node"]))
+    if "ha_node" not in variables and (typo := find_nearest("ha_node", set(extra_names) - set(acceptance.names), 0.9)):
+        # The check of all names comes later. Until then, a verb would only say that ha_node is missing.
+        raise ValidationError(ErrorMessage(f"-e {typo} has no effect: did you mean ha_node?", "unknown-name"))
     request = parse_request(system.name, verb, str(task_vars.get("__cluster_round", "")), variables)
     return dataclasses.replace(request, acceptance=acceptance)

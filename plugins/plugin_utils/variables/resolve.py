@@ -108,16 +108,17 @@ def resolve_variables(options: Mapping[str, Option], task_vars: Variables, templ
     # A default that reads a wrong variable fails, too, and in the words of Jinja.
     if not errors and any("undefined" not in error for error in template_errors):
         errors = single_values
-    raise_errors(errors or template_errors)
-    raise_errors(error for name, value in variables.items() for error in check_texts(name, value))
-    _check_numbers(variables, lambda: parse_names(to_builtin(template(task_vars.get("ha_accept")))))
+    errors = errors or template_errors
+    errors += [error for name, value in variables.items() for error in check_texts(name, value)]
+    errors += _check_numbers(variables, lambda: parse_names(to_builtin(template(task_vars.get("ha_accept")))))
+    raise_errors(errors)
     return variables
 
 
-def _check_numbers(variables: Variables, read_accepted: Callable[[], list[str]]) -> None:
-    """Raise ValidationError for each implausible number, unless ``ha_accept`` names its variable."""
+def _check_numbers(variables: Variables, read_accepted: Callable[[], list[str]]) -> list[str]:
+    """Return an error for each implausible number, unless ``ha_accept`` names its variable."""
     errors = {name: check_ranges(name, value) for name, value in variables.items()}
-    raise_errors(error for name, messages in errors.items() for error in messages if name not in read_accepted())
+    return [error for name, messages in errors.items() for error in messages if name not in read_accepted()]
 
 
 def _is_final(option: Option, value: object) -> bool:

@@ -75,7 +75,9 @@ def test_generated_files_mean_the_same_to_parser_and_server(directory: Path) -> 
     rng = random.Random(30)
     accepted = 0
     for _variant in range(200):
-        (directory / "more.conf").write_bytes(f"{generate_line(rng)}\n# With one line, a CR in it would count as its end.".encode())
+        (directory / "more.conf").write_bytes(
+            f"{generate_line(rng)}\n# With one line, a CR in it would count as its end.".encode()
+        )
         lines = [generate_line(rng), "", generate_line(rng)]
         lines.insert(rng.randint(0, 3), rng.choice(["", f"INCLUDE {directory}/more.conf", f'include "{directory}/m*"']))
         text = "\n".join(lines)

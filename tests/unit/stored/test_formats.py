@@ -55,7 +55,10 @@ def list_files(*names: str) -> list[Any]:
 def is_contained(stored: Any, opened: Any) -> bool:
     """A reader may add keys with their defaults. It drops only keys that say nothing about the node."""
     if isinstance(stored, dict):
-        return all(key in opened and is_contained(stored[key], opened[key]) for key in stored.keys() - {"before_stop", "is_by_cluster"})
+        return all(
+            key in opened and is_contained(stored[key], opened[key])
+            for key in stored.keys() - {"before_stop", "is_by_cluster"}
+        )
     return bool(stored == opened)
 
 

@@ -155,7 +155,11 @@ def _check_firewalls(facts: AnyFacts) -> Iterator[Outcome]:
                 # Clients use the TCP ports of Redis and Tomcat, too.
                 yield replace(finding, may_stop_clients=port.startswith("tcp/") and not closed["is_at_boot"])
             elif port in machine["unknown_ports"]:
-                yield NotChecked(f"the firewall decides on {port} by sources or sets", member.host, is_usual=True)
+                yield NotChecked(
+                    f"the firewall admits only some sources to {port}; this rule does not judge which",
+                    member.host,
+                    is_usual=True,
+                )
 
 
 _FIREWALL_CLOSED: Rule[Any, Any] = Rule(

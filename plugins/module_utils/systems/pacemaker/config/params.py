@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Union
 
 from ....node.state_types import Opening
-from ....pipeline.errors import raise_errors, suggest
+from ....pipeline.errors import ErrorMessage, raise_errors, suggest
 from ....pipeline.inventory.members import check_members
 from ....pipeline.operations.vip_verbs import select_node_secrets
 from ....pipeline.types import HostInput, select_keys
@@ -68,12 +68,24 @@ def parse_params(host_input: HostInput) -> Params:
     for name in _COROSYNC_VARIABLES:
         errors += _check_blanks(f"pacemaker_{name}", variables[name])
     if params["qdevice"] and not params["qdevice"].get("host"):
-        errors.append("pacemaker_qdevice.host: is missing. Set it to the address of the host that runs qnetd")
+        errors.append(
+            ErrorMessage(
+                "pacemaker_qdevice.host: is missing. Set it to the address of the host that runs qnetd", "missing"
+            )
+        )
     maintenance_mode = configuration["properties"].get("maintenance-mode")
     if maintenance_mode is not None and parse_boolean(to_xml_value(maintenance_mode)) is None:
-        errors.append(f"pacemaker_properties.maintenance-mode: must be true or false, not {maintenance_mode!r}")
+        errors.append(
+            ErrorMessage(
+                f"pacemaker_properties.maintenance-mode: must be true or false, not {maintenance_mode!r}", "wrong-type"
+            )
+        )
     if configuration["fence_delay"] < 0:
-        errors.append(f"pacemaker_fence_delay: must be 0 or more seconds, not {configuration['fence_delay']}")
+        errors.append(
+            ErrorMessage(
+                f"pacemaker_fence_delay: must be 0 or more seconds, not {configuration['fence_delay']}", "out-of-range"
+            )
+        )
     errors += check_group_agents(configuration)
     errors += _check_node_services(configuration, variables.get("node_services") or {})
     raise_errors(errors)
@@ -137,22 +149,32 @@ def _check_node_services(configuration: Configuration, modes: Mapping[str, str])
     units = list_declared_units(configuration)
     for name, mode in modes.items():
         if mode == "started" and complete_unit_name(name) in map(complete_unit_name, units):
-            yield f"node_services.{name}: would start it on every node, but Pacemaker starts it. Remove the entry"
+            yield ErrorMessage(
+                f"node_services.{name}: would start it on every node, but Pacemaker starts it. Remove the entry",
+                "conflict",
+            )
 
 
 def _check_member_lists(params: VariableParams) -> Iterator[str]:
     for name in params["reset_members"]:
         if name not in params["members"]:
-            yield f"pacemaker_reset_members: unknown member {suggest(name, params['members'])}"
+            yield ErrorMessage(
+                f"pacemaker_reset_members: unknown member {suggest(name, params['members'])}", "unknown-value"
+            )
     for name in params["removed_members"]:
         if name in params["members"]:
-            yield f"pacemaker_removed_members: {name} is still a member. Remove it from the group, or from this list"
+            yield ErrorMessage(
+                f"pacemaker_removed_members: {name} is still a member. Remove it from the group, or from this list",
+                "conflict",
+            )
 
 
 def _check_secrets(params: VariableParams) -> Iterator[str]:
     """Yield an error if the corosync key is invalid."""
     if params["authkey"] and not _is_valid_authkey(params["authkey"]):
-        yield "pacemaker_authkey: must be 128 to 4096 bytes in base64, as from 'openssl rand -base64 256'"
+        yield ErrorMessage(
+            "pacemaker_authkey: must be 128 to 4096 bytes in base64, as from 'openssl rand -base64 256'", "wrong-format"
+        )
 
 
 def _is_valid_authkey(text: str) -> bool:
@@ -165,8 +187,11 @@ def _is_valid_authkey(text: str) -> bool:
 def _check_transport(params: VariableParams) -> Iterator[str]:
     if params["transport"] != "knet" and (params["crypto_cipher"], params["crypto_hash"]) != ("none", "none"):
         yield (
-            f"pacemaker_transport: {params['transport']} neither signs nor encrypts. Use knet, or set "
-            "pacemaker_crypto_cipher and pacemaker_crypto_hash to 'none'. Then any host that reaches the port can join"
+            ErrorMessage(
+                f"pacemaker_transport: {params['transport']} neither signs nor encrypts. Use knet, or set "
+                "pacemaker_crypto_cipher and pacemaker_crypto_hash to 'none'. Then any host that reaches the port can join",
+                "wrong-format",
+            )
         )
 
 
@@ -179,7 +204,7 @@ def _check_blanks(variable: str, value: object) -> Iterator[str]:
         for index, entry in enumerate(value):
             yield from _check_blanks(f"{variable}[{index}]", entry)
     elif isinstance(value, str) and (not value or value != value.strip()):
-        yield f"{variable}: must not be empty, or start or end with a blank"
+        yield ErrorMessage(f"{variable}: must not be empty, or start or end with a blank", "bad-character")
 
 
 def _list_open_ports(openings: Sequence[Opening]) -> dict[str, list[list[int]]]:

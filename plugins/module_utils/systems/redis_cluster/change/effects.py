@@ -19,16 +19,16 @@ _EFFECTS = {
     "cluster-announce-ip cluster-announce-port cluster-announce-tls-port cluster-announce-hostname "
     "cluster-preferred-endpoint-type": "they are sent to the new address",
     "maxmemory maxmemory-policy": "at the memory limit, keys are evicted or writes fail as the new values say",
-    "cluster-node-timeout": "a failover takes another time",
+    "cluster-node-timeout": "the duration of a failover changes",
     "cluster-require-full-coverage cluster-allow-reads-when-down": "other answers while a shard is down",
-    "appendonly appendfsync save": "writes take another time, and a crash loses more or fewer of them",
+    "appendonly appendfsync save": "the duration of writes changes, and a crash loses more or fewer of them",
     "min-replicas-to-write min-replicas-max-lag": "writes fail while too few replicas are in sync",
     "MemoryMax": "the kernel kills an instance that grows above the new limit",
     "maxclients LimitNOFILE": "connections are refused or closed at the new limit",
     "timeout": "idle connections are closed at the new limit",
     "rename-command": "a command stops working under its former name",
     "ExecStart ExecStartPre ExecStop ExecStopPost User Group SystemCallErrorNumber": "",
-    "RestartSec": "a crashed instance is back after another time",
+    "RestartSec": "the pause after a crash changes",
     # protected-mode has no effect, because every user has a password.
     "protected-mode masterauth tls-cluster tls-replication loglevel logfile": "",
 }

@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator
 from typing import TypedDict
 
-from ....pipeline.errors import check_unique, name_character, raise_errors
+from ....pipeline.errors import ErrorMessage, check_unique, name_character, raise_errors
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, select_keys
 from ....pipeline.variables.controller import check_lasting, check_writable
@@ -179,18 +179,18 @@ def _check_network(variables: _Variables) -> Iterator[str]:
     yield from check_unique(where, ports)
     yield from (f"{where}: {port} is not a port. Use 1 to {MAX_PORT}" for port in ports if not 0 < port <= MAX_PORT)
     if not ports:
-        yield "redis_cluster_instances is empty. List at least one port"
+        yield ErrorMessage("redis_cluster_instances is empty. List at least one port", "missing")
     try:
         ipaddress.ip_address(variables["address"])
     except ValueError:
-        yield f"redis_cluster_address must be an IP address, not {variables['address']!r}"
+        yield ErrorMessage(f"redis_cluster_address must be an IP address, not {variables['address']!r}", "wrong-format")
     for name in variables["leaving"]:
         host, _colon, port = name.rpartition(":")
         if host not in variables["members"] or not port.isdigit():
-            yield f"redis_cluster_leaving: {name} is not HOST:PORT of a member"
+            yield ErrorMessage(f"redis_cluster_leaving: {name} is not HOST:PORT of a member", "wrong-format")
     for name in variables["failed_nodes"]:
         if not re.fullmatch(r"([\d.]+|[\da-f:]*:[\da-f]*):\d+", name):
-            yield f"redis_cluster_failed_nodes: {name} is not ADDRESS:PORT"
+            yield ErrorMessage(f"redis_cluster_failed_nodes: {name} is not ADDRESS:PORT", "wrong-format")
 
 
 def _check_directives(variables: _Variables) -> Iterator[str]:
@@ -199,22 +199,28 @@ def _check_directives(variables: _Variables) -> Iterator[str]:
         for variable, names in MANAGED_DIRECTIVES.items():
             advice = f"Use redis_cluster_{variable}" if variable else "Remove it"
             for name in sorted(set(names.split()) & set(directives)):
-                yield f"redis_cluster_config: {name} is set by the role. {advice}"
+                yield ErrorMessage(f"redis_cluster_config: {name} is set by the role. {advice}", "conflict")
         for name, value in directives.items():
             if any(has_open_quotes(name, entry) for entry in (value if isinstance(value, list) else [value])):
                 yield (
-                    f"redis_cluster_config: {name} contains a ' or \" that encloses no argument. "
-                    "Put that argument into the other kind of quotes"
+                    ErrorMessage(
+                        f"redis_cluster_config: {name} contains a ' or \" that encloses no argument. "
+                        "Put that argument into the other kind of quotes",
+                        "wrong-format",
+                    )
                 )
             if not re.fullmatch(r"[a-z][a-z0-9_.-]*", name):
-                yield f"redis_cluster_config: invalid directive name {name!r}: use lower-case letters, digits and '-'"
+                yield ErrorMessage(
+                    f"redis_cluster_config: invalid directive name {name!r}: use lower-case letters, digits and '-'",
+                    "wrong-format",
+                )
 
 
 def _check_sizes(variables: _Variables) -> Iterator[str]:
     try:
         memory.parse_unit_limit(variables["memory_max"], 0)
     except ValueError as error:
-        yield f"redis_cluster_memory_max: {error}"
+        yield ErrorMessage(f"redis_cluster_memory_max: {error}", "wrong-format")
     for instance in variables["instances"]:
         try:
             memory.parse_size(instance.get("maxmemory") or variables["maxmemory"] or "0")
@@ -235,7 +241,7 @@ def _check_passwords(variables: _Variables) -> Iterator[str]:
         if isinstance(password, (str, int)):
             yield from check_password_strength(password_name, str(password))
         else:
-            yield f"{password_name} is not text. Put it in quotes"
+            yield ErrorMessage(f"{password_name} is not text. Put it in quotes", "wrong-type")
 
 
 def _check_users(variables: _Variables) -> Iterator[str]:
@@ -243,16 +249,23 @@ def _check_users(variables: _Variables) -> Iterator[str]:
         where = f"redis_cluster_users: user {user['name']}"
         hashes = user.get("password_hashes", ())
         if user["name"] == "default":
-            yield f"{where} is set by redis_cluster_password. Choose another name"
+            yield ErrorMessage(f"{where} is set by redis_cluster_password. Choose another name", "conflict")
         if not re.fullmatch(r"[A-Za-z0-9_.@-]+", user["name"]):
             character = name_character("[^A-Za-z0-9_.@-]", user["name"])
-            yield f"redis_cluster_users: invalid name {user['name']!r}{character}: use letters, digits and _ . @ -"
+            yield ErrorMessage(
+                f"redis_cluster_users: invalid name {user['name']!r}{character}: use letters, digits and _ . @ -",
+                "wrong-format",
+            )
         if re.search(r"(?i)(^|\s)([><#!]|(nopass|resetpass|on|off)(\s|$))", user.get("rules", "")):
-            yield f"{where}: rules must not set passwords, on or off. Use the keys passwords and enabled"
+            yield ErrorMessage(
+                f"{where}: rules must not set passwords, on or off. Use the keys passwords and enabled", "conflict"
+            )
         if not all(re.fullmatch(r"[0-9a-f]{64}", password_hash) for password_hash in hashes):
-            yield f"{where}: invalid password hash. Write the SHA-256 as 64 hexadecimal digits"
+            yield ErrorMessage(
+                f"{where}: invalid password hash. Write the SHA-256 as 64 hexadecimal digits", "wrong-format"
+            )
         if user.get("enabled", True) and not hashes and not user.get("passwords"):
-            yield f"{where} has no password. Set passwords or password_hashes"
+            yield ErrorMessage(f"{where} has no password. Set passwords or password_hashes", "missing")
 
 
 def _check_related_variables(variables: _Variables) -> Iterator[str]:
@@ -262,15 +275,22 @@ def _check_related_variables(variables: _Variables) -> Iterator[str]:
         missing = [kind for kind, path in files.items() if not path]
         yield from (f"redis_cluster_tls_{kind}_file is empty, but TLS needs it. Set it" for kind in missing)
         if variables["keep_clear_port"] and not variables["tls_port_offset"]:
-            yield "redis_cluster_keep_clear_port: TLS needs a port of its own then. Set redis_cluster_tls_port_offset"
+            yield ErrorMessage(
+                "redis_cluster_keep_clear_port: TLS needs a port of its own then. Set redis_cluster_tls_port_offset",
+                "conflict",
+            )
     if variables["source"] and not all(variables["source"].get(key) for key in ("url", "checksum", "version")):
-        yield "redis_cluster_source needs url, checksum and version"
+        yield ErrorMessage("redis_cluster_source needs url, checksum and version", "missing")
     if not variables["runtime_dir"].startswith("/run/"):
-        yield "redis_cluster_runtime_dir must be below /run, because systemd creates it there"
+        yield ErrorMessage(
+            "redis_cluster_runtime_dir must be below /run, because systemd creates it there", "wrong-format"
+        )
     if not re.fullmatch(r"[A-Za-z0-9_.-]+", variables["service_name"]):
-        yield "redis_cluster_service_name: invalid unit name: use letters, digits and _ . -"
+        yield ErrorMessage(
+            "redis_cluster_service_name: invalid unit name: use letters, digits and _ . -", "wrong-format"
+        )
     if variables["state"] and variables["mode"] != "cluster":
-        yield "redis_cluster_mode is standalone, but this playbook is for a cluster"
+        yield ErrorMessage("redis_cluster_mode is standalone, but this playbook is for a cluster", "conflict")
 
 
 def _describe_missing_server(flavour: str, distribution: Distribution) -> str:

@@ -13,6 +13,7 @@ from ....catalogue.finding import Finding
 from ....catalogue.rule import Rule
 from ..config.directives import NO_FAILOVER
 from ..config.facts import Design, Files
+from ..config.hosts import advise_undrain
 from ..config.memory import format_size
 from .checks import RUN_SPREAD
 from .shards import (
@@ -245,7 +246,7 @@ def _check_failover(facts: RedisFacts) -> Iterator[Finding]:
                 is_intended=member.is_drained,
                 critical_hosts=_list_hosts([master]) if master else (),
                 level=None if master or is_everywhere else "medium",
-                remedy="That ends with the drain" if member.is_drained else "",
+                remedy=f"It is drained. {advise_undrain(member.host)}" if member.is_drained else "",
             )
 
 
