@@ -189,8 +189,9 @@ def _check_transport(params: VariableParams) -> Iterator[str]:
         yield (
             ErrorMessage(
                 f"pacemaker_transport: {params['transport']} neither signs nor encrypts. Use knet, or set "
-                "pacemaker_crypto_cipher and pacemaker_crypto_hash to 'none'. Then any host that reaches the port can join",
-                "wrong-format",
+                "pacemaker_crypto_cipher and pacemaker_crypto_hash to 'none'. "
+                "Then any host that reaches the port can join",
+                "conflict",
             )
         )
 
