@@ -24,6 +24,10 @@ breaking_changes:
     The role now has a private source. If Kibana or Filebeat came from that file, add Elastic's line.
   - >-
     elasticsearch_info - the return value ``snapshots`` is now ``contents.snapshots``.
+minor_changes:
+  - >-
+    elasticsearch - the plan also has rows for the removal of secrets, for declared objects that are written after a change, for the wait of a repeated drain,
+    and for the end of an allocation limit before ``elasticsearch_restart``.
 security_fixes:
   - >-
     elasticsearch - ``git add .`` took the keys in ``elasticsearch_ca_dir``. The next run writes a ``.gitignore`` there. If the keys are in your repository

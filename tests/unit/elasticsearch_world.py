@@ -51,7 +51,7 @@ def make_state(host: str = "es1", hosts: list[str] = HOSTS, **changes: Any) -> D
     devices["eth1"] = [f"198.51.100.{host[-1]}"]
     node_state = {
         **NO_VIEW, **dict.fromkeys(("members", "eligible", "voting"), hosts),
-        "process": None, "restart_error": "", "neighbours": [],
+        "service_name": "elasticsearch", "process": None, "restart_error": "", "neighbours": [],
         "running": True, "is_listening": True, "is_foreign": False, "unreachable_members": {}, "log": "",
         "unit": "elasticsearch.service", "keys": ["u1"], "instance": "", "is_login_guessed": False, "is_leaving": False,
         "not_checked": [], "start_programs": [], "files": None, "slow": None,
@@ -86,6 +86,7 @@ class FakeCluster:
             key: [] for key in ("install", "finish", "left_behind", "objects", "changed_settings", "removed_plugins")
         }
         validation.update(errors=[], findings=[], in_memory=[], downloads=[], needs_secrets=False)
+        validation.update(is_installed=True, kept_directories=[])
         validation.update(action="restart", reasons=["a change"], is_different=True, has_other_ca=False)
         self.validations = {
             host: {**validation, "identity": {"node_id": f"id-{host}", "accepted": 7}} for host in hosts
@@ -156,7 +157,3 @@ class FakeCluster:
 
     def plan(self) -> Plan:
         return self.decide().plan
-
-
-def list_turns(plan: Plan) -> list[str]:
-    return [turn.name for turn in plan.turns]

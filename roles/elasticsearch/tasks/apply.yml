@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Apply the new configuration to the node, and roll back on failure
+  when: "'apply' in __cluster_steps"
   # When nodes change together, the others have to start although one fails.
   any_errors_fatal: false
   block:
@@ -13,30 +14,30 @@
 
     - name: Install the Elasticsearch package
       ansible.builtin.include_tasks: package.yml
-      when: elasticsearch_install != 'archive'
+      when: "'pin_package' in __cluster_steps"
 
     - name: Write the files of the node, and move its data if needed
       steadfast.ha.elasticsearch_step:
         config: "{{ __elasticsearch_config }}"
         step: install
-        arguments: "{{ __cluster_plan.details.arguments }}"
-        is_wiped: "{{ inventory_hostname == __cluster_plan.details.wiped }}"
+        arguments: "{{ __cluster_steps.apply.arguments }}"
+        is_wiped: "{{ __cluster_steps.apply.is_wiped }}"
 
     - name: Start the node
       ansible.builtin.systemd_service:
-        name: "{{ elasticsearch_service_name }}.service"
+        name: "{{ __elasticsearch_config.service_name }}.service"
         state: started
-        enabled: "{{ elasticsearch_enabled }}"
+        enabled: "{{ __elasticsearch_config.enabled }}"
       # the next task has the reason
       failed_when: false
-      when: &may_start inventory_hostname not in __cluster_plan.details.stopped
+      when: "'start' in __cluster_steps"
 
     - name: Wait until the node has joined the cluster
       steadfast.ha.elasticsearch_info:
         expect: joined
         wait: "{{ elasticsearch_settle_timeout }}"
         fail_on_problems: true
-      when: *may_start
+      when: "'start' in __cluster_steps"
   rescue:
     - name: Start the node with its previous files
       steadfast.ha.elasticsearch_step:
@@ -46,11 +47,11 @@
       failed_when: false
 
     - name: Allow shard allocation again
+      module_defaults:
+        group/steadfast.ha.elasticsearch: "{{ __cluster_steps.apply.via.login }}"
       steadfast.ha.elasticsearch_node:
-        service_name: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.state.service_name }}"
-        service_user: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.params.service_user }}"
         state: open
-      delegate_to: "{{ __cluster_plan.details.via[inventory_hostname] }}"
+      delegate_to: "{{ __cluster_steps.apply.via.host }}"
       register: __elasticsearch_allocation
       ignore_unreachable: true
       any_errors_fatal: false

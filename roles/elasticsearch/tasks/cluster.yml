@@ -8,8 +8,6 @@
 
 - name: Carry out the plan, and end the play if one host fails
   any_errors_fatal: true
-  module_defaults:
-    group/steadfast.ha.elasticsearch: "{{ __elasticsearch_login }}"
   block:
     - name: Install the user, Java, the downloads and the certificates
       ansible.builtin.include_tasks: install.yml
@@ -23,9 +21,13 @@
       ansible.builtin.include_tasks: ../../cluster/tasks/prepare.yml
       when: __cluster_plan.prepares
 
-    - name: Test the new files, and start the nodes or change one at a time
-      ansible.builtin.include_tasks: change.yml
-      when: __cluster_plan.changes
+    - name: Change the nodes
+      module_defaults:
+        group/steadfast.ha.elasticsearch: "{{ __elasticsearch_login }}"
+      block:
+        - name: Test the new files, and start the nodes or change one at a time
+          ansible.builtin.include_tasks: change.yml
+          when: __cluster_plan.changes
 
     - name: Check that clients are served
       ansible.builtin.include_tasks: ../../cluster/tasks/health.yml

@@ -4,19 +4,19 @@
 
 # Another node is asked: this one may be the trouble.
 - name: Wait until the node can stop without a loss of shards or quorum
+  module_defaults:
+    group/steadfast.ha.elasticsearch: "{{ __cluster_steps.limit_allocation.via.login }}"
   steadfast.ha.elasticsearch_info:
-    service_name: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.state.service_name }}"
-    service_user: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.params.service_user }}"
     expect: stoppable
-    gate: "{{ cluster_turn.gate | combine({'needs_copy': __cluster_plan.details.needs_copy}) }}"
+    gate: "{{ __cluster_steps.limit_allocation.gate }}"
     wait: "{{ elasticsearch_settle_timeout }}"
     fail_on_problems: true
-  delegate_to: "{{ __cluster_plan.details.via[inventory_hostname] }}"
+  delegate_to: "{{ __cluster_steps.limit_allocation.via.host }}"
   register: __elasticsearch_before
 
 - name: Limit shard allocation to primaries, and flush the indices
+  module_defaults:
+    group/steadfast.ha.elasticsearch: "{{ __cluster_steps.limit_allocation.via.login }}"
   steadfast.ha.elasticsearch_node:
-    service_name: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.state.service_name }}"
-    service_user: "{{ hostvars[__cluster_plan.details.via[inventory_hostname]].__cluster_host.params.service_user }}"
     state: limited
-  delegate_to: "{{ __cluster_plan.details.via[inventory_hostname] }}"
+  delegate_to: "{{ __cluster_steps.limit_allocation.via.host }}"

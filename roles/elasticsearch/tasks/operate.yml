@@ -2,50 +2,43 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Carry out the verb
+# The verbs.
+# In the plan: move its shards to other nodes; exclude it from voting; wait until it has no shards; let it take shards, and vote; become the elected master.
+- name: Drain, undrain, or move the elected master
   module_defaults:
-    group/steadfast.ha.elasticsearch: "{{ __elasticsearch_login }}"
-  block:
-    - name: Drain, undrain, or move the elected master
-      steadfast.ha.elasticsearch_node:
-        state: "{{ __cluster_plan.details.state }}"
-        names: "{{ __cluster_plan.details.names }}"
-        voters: "{{ __cluster_plan.details.voters }}"
-        check_disks: "{{ __cluster_plan.details.check_disks }}"
-        needs_copy: "{{ __cluster_plan.details.needs_copy }}"
-        wait: "{{ elasticsearch_drain_timeout }}"
-      when: __cluster_verb in ['drain', 'undrain', 'move'] and inventory_hostname == __cluster_plan.details.first
+    group/steadfast.ha.elasticsearch: "{{ __cluster_steps.node_state.login }}"
+  steadfast.ha.elasticsearch_node:
+    state: "{{ __cluster_steps.node_state.state }}"
+    names: "{{ __cluster_steps.node_state.names }}"
+    voters: "{{ __cluster_steps.node_state.voters }}"
+    check_disks: "{{ __cluster_steps.node_state.check_disks }}"
+    needs_copy: "{{ __cluster_steps.node_state.needs_copy }}"
+    wait: "{{ __cluster_steps.node_state.wait }}"
+  when: "'node_state' in __cluster_steps"
 
-    - name: Allow the shard allocation that an interrupted run has limited
-      ansible.builtin.include_tasks: allow_allocation.yml
-      when: __cluster_verb == 'restart' and __cluster_plan.details.allows_allocation
+- name: Allow the shard allocation that an interrupted run has limited
+  ansible.builtin.include_tasks: allow_allocation.yml
+  when: "'allow_allocation' in __cluster_steps"
 
-    - name: Restart one node at a time
-      ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
-      vars:
-        cluster_turn_file: restart_node.yml
-      when: __cluster_verb == 'restart'
+- name: Restart one node at a time
+  ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
+  vars:
+    cluster_turn_file: restart_node.yml
+  when: "'restart' in __cluster_plan.phases"
 
-    - name: Replace the certificates
-      ansible.builtin.include_tasks: rotate_certificates.yml
-      when: __cluster_verb == 'rotate' and __cluster_plan.details.stages is defined
+- name: Replace the certificates, or the generated secrets
+  ansible.builtin.include_tasks: rotate_certificates.yml
+  when: "'rotate_certificates' in __cluster_plan.phases or 'rotate_generated' in __cluster_plan.phases"
 
-    - name: Give all nodes a new generated password
-      ansible.builtin.include_tasks: secrets.yml
-      vars:
-        __elasticsearch_stage: password
-        __elasticsearch_takers: "{{ __cluster_plan.details.hosts }}"
-      when: __cluster_verb == 'rotate' and __cluster_plan.details.stages is undefined and __cluster_plan.details.is_generated
+- name: Replace the password
+  steadfast.ha.elasticsearch_step:
+    config: "{{ __elasticsearch_config }}"
+    step: password
+    former_password: "{{ __cluster_steps.password.former }}"
+  # The first node sets it for the cluster.
+  throttle: 1
+  when: "'password' in __cluster_steps"
 
-    - name: Replace the password
-      steadfast.ha.elasticsearch_step:
-        config: "{{ __elasticsearch_config }}"
-        step: password
-        former_password: "{{ elasticsearch_former_password }}"
-      # The first node sets it for the cluster.
-      throttle: 1
-      when: __cluster_verb == 'rotate' and __cluster_plan.details.stages is undefined and inventory_hostname in __cluster_plan.details.hosts
-
-    - name: Take or restore a snapshot
-      ansible.builtin.include_tasks: snapshot.yml
-      when: __cluster_verb in ['backup', 'restore', 'restore_drill']
+- name: Take or restore a snapshot
+  ansible.builtin.include_tasks: snapshot.yml
+  when: "'snapshot' in __cluster_steps"

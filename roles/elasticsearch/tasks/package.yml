@@ -6,35 +6,37 @@
 - name: Create the directory of the configuration
   steadfast.ha.node_files:
     files:
-      - {path: ["{{ elasticsearch_config_dir }}"], state: directory, group: "{{ elasticsearch_service_group }}", mode: "3770", entries: ["*"]}
+      - {path: ["{{ __elasticsearch_config.config_dir }}"], state: directory, group: "{{ __elasticsearch_config.service_group }}", mode: "3770", entries: ["*"]}
 
 - name: Look for elasticsearch.yml
   ansible.builtin.stat:
-    path: "{{ elasticsearch_config_dir }}/elasticsearch.yml"
+    path: "{{ __elasticsearch_config.config_dir }}/elasticsearch.yml"
     get_checksum: false
     get_mime: false
     get_attributes: false
   register: __elasticsearch_yml
-  when: not __cluster_files.validation.is_installed
+  when: "'install_package' in __cluster_steps"
 
 # From version 8 on, a first installation configures security by itself: it moves the directory certs away, puts its own
 # certificates there, and adds passwords to the keystore. The role replaces this file before the node starts.
 - name: Keep the package from configuring security
   steadfast.ha.node_files:
     files:
-      - path: ["{{ elasticsearch_config_dir }}/elasticsearch.yml"]
+      - path: ["{{ __elasticsearch_config.config_dir }}/elasticsearch.yml"]
         content: "xpack.security.autoconfiguration.enabled: false\n"
-        group: "{{ elasticsearch_service_group }}"
+        group: "{{ __elasticsearch_config.service_group }}"
         mode: "0640"
-  when: not __cluster_files.validation.is_installed and not __elasticsearch_yml.stat.exists
+  when:
+    - "'install_package' in __cluster_steps"
+    - not __elasticsearch_yml.stat.exists
 
 - name: Install the package on Debian
-  when: __cluster_host.state.os_family == 'Debian'
+  when: ansible_facts['os_family'] == 'Debian'
   block:
     # Only in the turn of the node: an update of the machine must not upgrade it earlier.
     - name: Pin the Elasticsearch version in apt
       ansible.builtin.copy:
-        content: "Package: elasticsearch\nPin: version {{ elasticsearch_version }}\nPin-Priority: 1001\n"
+        content: "Package: elasticsearch\nPin: version {{ __elasticsearch_config.version }}\nPin-Priority: 1001\n"
         dest: /etc/apt/preferences.d/steadfast-elasticsearch
         mode: "0644"
 
@@ -44,15 +46,17 @@
         policy_rc_d: 101
       environment:
         NEEDRESTART_SUSPEND: "1"
-      when: not __cluster_files.validation.is_installed
+      when: "'install_package' in __cluster_steps"
 
 - name: Install the package on EL
   ansible.builtin.dnf:
-    name: "{{ __elasticsearch_config.download if elasticsearch_install == 'package' else 'elasticsearch-' ~ elasticsearch_version }}"
-    enablerepo: "{{ ['steadfast-elasticsearch'] if elasticsearch_install == 'repository' else [] }}"
+    name: "{{ __cluster_steps.install_package.name }}"
+    enablerepo: "{{ __cluster_steps.install_package.repositories }}"
     # The role has compared that file with its checksum, and has not imported a key for it.
-    disable_gpg_check: "{{ elasticsearch_install == 'package' }}"
+    disable_gpg_check: "{{ __cluster_steps.install_package.is_file }}"
   environment:
     # With it, the scripts of packages cannot reach systemd.
     SYSTEMD_OFFLINE: "1"
-  when: __cluster_host.state.os_family == 'RedHat' and not __cluster_files.validation.is_installed
+  when:
+    - "'install_package' in __cluster_steps"
+    - ansible_facts['os_family'] == 'RedHat'

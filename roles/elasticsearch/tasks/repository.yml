@@ -5,7 +5,7 @@
 # Only the role's own download sees this source. The machine may have Elastic's line for the same repository, now or later,
 # and apt refuses one repository with two keys.
 - name: Read the repository on Debian
-  when: __cluster_host.state.os_family == 'Debian'
+  when: ansible_facts['os_family'] == 'Debian'
   vars:
     __elasticsearch_apt_dir: "{{ __elasticsearch_config.download | dirname }}/apt"
   block:
@@ -27,17 +27,17 @@
           - path: ["{{ __elasticsearch_apt_dir }}/sources/elasticsearch.sources"]
             content: |
               Types: deb
-              URIs: {{ elasticsearch_repository_url }}/packages/{{ elasticsearch_version | split('.') | first }}.x/apt
+              URIs: {{ __cluster_steps.repository.url }}/packages/{{ __elasticsearch_config.version | split('.') | first }}.x/apt
               Suites: stable
               Components: main
-              Signed-By: {{ __elasticsearch_apt_dir }}/key.asc {{ elasticsearch_repository_key_fingerprint | upper }}
+              Signed-By: {{ __elasticsearch_apt_dir }}/key.asc {{ __cluster_steps.repository.fingerprint | upper }}
             # The address may have a password.
             mode: "0600"
       diff: false
 
     - name: Download the signing key of the repository
       ansible.builtin.get_url:
-        url: "{{ elasticsearch_repository_url }}/GPG-KEY-elasticsearch"
+        url: "{{ __cluster_steps.repository.url }}/GPG-KEY-elasticsearch"
         dest: "{{ __elasticsearch_apt_dir }}/key.asc"
         force: true
         mode: "0644"
@@ -51,25 +51,25 @@
     - name: Fail with a hint how to install without the repository
       ansible.builtin.fail:
         msg: >-
-          Cannot use {{ elasticsearch_repository_url }}: {{ ansible_failed_result.stderr | default(ansible_failed_result.msg, true) }}.
+          Cannot use {{ __cluster_steps.repository.url }}: {{ ansible_failed_result.stderr | default(ansible_failed_result.msg, true) }}.
           The repository has to be signed by the key
-          {{ elasticsearch_repository_key_fingerprint }} (elasticsearch_repository_key_fingerprint).
+          {{ __cluster_steps.repository.fingerprint }} (elasticsearch_repository_key_fingerprint).
           Without internet, set elasticsearch_repository_url to a mirror,
           or set elasticsearch_install=archive and elasticsearch_source.
 
 - name: Import the signing key of the repository on EL
   ansible.builtin.rpm_key:
-    key: "{{ elasticsearch_repository_url }}/GPG-KEY-elasticsearch"
-    fingerprint: "{{ elasticsearch_repository_key_fingerprint }}"
-  when: __cluster_host.state.os_family == 'RedHat'
+    key: "{{ __cluster_steps.repository.url }}/GPG-KEY-elasticsearch"
+    fingerprint: "{{ __cluster_steps.repository.fingerprint }}"
+  when: ansible_facts['os_family'] == 'RedHat'
 
 # Not enabled, so that an update of the machine does not change the version. Without gpgkey, so that dnf imports no other key.
 - name: Add the repository on EL
   ansible.builtin.yum_repository:
     name: steadfast-elasticsearch
     description: Elasticsearch
-    baseurl: "{{ elasticsearch_repository_url }}/packages/{{ elasticsearch_version | split('.') | first }}.x/yum"
+    baseurl: "{{ __cluster_steps.repository.url }}/packages/{{ __elasticsearch_config.version | split('.') | first }}.x/yum"
     gpgcheck: true
     enabled: false
     mode: "0644"
-  when: __cluster_host.state.os_family == 'RedHat'
+  when: ansible_facts['os_family'] == 'RedHat'

@@ -6,11 +6,11 @@
   steadfast.ha.on_controller:
     module: steadfast.ha.elasticsearch_certificate
     arguments:
-      directory: "{{ elasticsearch_ca_dir }}"
-      cluster: "{{ elasticsearch_cluster_name }}"
+      directory: "{{ __cluster_steps.rotate_certificates.directory }}"
+      cluster: "{{ __cluster_steps.rotate_certificates.cluster }}"
       name: "{{ inventory_hostname }}"
-      names: "{{ __cluster_values.by_host[inventory_hostname].names }}"
-      days: "{{ elasticsearch_certificate_days }}"
+      names: "{{ __cluster_steps.rotate_certificates.names }}"
+      days: "{{ __cluster_steps.rotate_certificates.days }}"
       stage: "{{ __elasticsearch_stage }}"
   # The first one changes the CA.
   throttle: 1

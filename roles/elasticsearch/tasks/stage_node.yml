@@ -6,9 +6,10 @@
   steadfast.ha.elasticsearch_step:
     config: "{{ __elasticsearch_config }}"
     step: stage
+  when: "'stage' in __cluster_steps"
 
 - name: Start a test node with the new configuration
   steadfast.ha.elasticsearch_step:
     config: "{{ __elasticsearch_config }}"
     step: test
-  when: inventory_hostname in __cluster_plan.details.tested
+  when: "'test' in __cluster_steps"

@@ -8,8 +8,9 @@
   ansible.builtin.include_tasks: ../../cluster/tasks/together.yml
   vars:
     cluster_together_file: stage_node.yml
-    cluster_hosts: "{{ __cluster_plan.details.tested_first }}"
+    cluster_hosts: >-
+      {{ __cluster_plan.steps | dict2items | selectattr('value.test', 'defined') | selectattr('value.test.is_early') | map(attribute='key') | list }}
     cluster_note: No setting of a machine was changed.
   when:
-    - __cluster_plan.details.tested_first | length > 0
-    - __cluster_plan.changes and not __cluster_plan.retests_after_settings
+    - "'test' in __cluster_plan.phases"
+    - not __cluster_plan.retests_after_settings

@@ -4,8 +4,10 @@
 - name: Write a document through each node, and read it from every copy
   steadfast.ha.elasticsearch_node:
     state: tested
-  module_defaults:
-    group/steadfast.ha.elasticsearch: "{{ __elasticsearch_login }}"
+    user: "{{ elasticsearch_user }}"
+    password: "{{ elasticsearch_password }}"
+    service_name: "{{ elasticsearch_service_name }}"
+    service_user: "{{ elasticsearch_service_user }}"
   when: inventory_hostname not in __cluster_host.params.leaving and __cluster_state.running
   # The next task prints the reasons of all nodes once.
   register: __elasticsearch_write

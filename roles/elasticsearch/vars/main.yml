@@ -25,9 +25,10 @@ __elasticsearch_needs:
     client_ports: ["{{ elasticsearch_http_port }}"]
     client_sources: "{{ elasticsearch_client_sources }}"
 
-__elasticsearch_login:
-  user: "{{ elasticsearch_user }}"
-  password: "{{ elasticsearch_password }}"
-  service_name: "{{ elasticsearch_service_name }}"
-  service_user: "{{ elasticsearch_service_user }}"
 __elasticsearch_config: "{{ __cluster_files.config }}"
+# A task that also serves a verb without rendered files takes this from its step.
+__elasticsearch_login:
+  user: "{{ __elasticsearch_config.user }}"
+  password: "{{ __elasticsearch_config.password }}"
+  service_name: "{{ __elasticsearch_config.service_name }}"
+  service_user: "{{ __elasticsearch_config.service_user }}"

@@ -26,6 +26,7 @@ from module_utils.systems.elasticsearch.read.repositories import (
 from module_utils.systems.elasticsearch.read.view import read_view
 from module_utils.systems.elasticsearch.system import ELASTICSEARCH
 from module_utils.systems.elasticsearch.verbs import snapshots
+from pipeline_run import collect_arguments
 
 DEFAULTS = Path(__file__).resolve().parents[3] / "roles/elasticsearch/defaults/main.yml"
 ALL = yaml.safe_load(DEFAULTS.read_text())["elasticsearch_snapshot_indices"]
@@ -102,11 +103,11 @@ def drill(client: Client, repository: str, patterns: list[str]) -> tuple[dict[st
 
 def restore(client: Client, backup: str, **variables: Any) -> Plan:
     result = plan(client, "restore", backup, **variables)
-    details: Any = result.details
-    snapshot = choose_snapshot(read_snapshots(client, details["repository"]), details["name"])
+    (arguments,) = collect_arguments(result, "snapshot").values()
+    snapshot = choose_snapshot(read_snapshots(client, arguments["repository"]), arguments["name"])
     assert snapshot
-    path = format_path("_snapshot", details["repository"], details["name"])
-    indices = select_saved(snapshot, read_indices(client), details["indices"])
+    path = format_path("_snapshot", arguments["repository"], arguments["name"])
+    indices = select_saved(snapshot, read_indices(client), arguments["indices"])
     snapshots.check_room(client, path, indices, "", 120)
     snapshots.restore_snapshot(client, path, snapshot, indices, 120)
     return result
@@ -192,7 +193,7 @@ def test_a_partial_snapshot_is_never_taken(client: Client, repository: str) -> N
     finally:
         client.call("DELETE", "/red")
     result = plan(client, "restore_drill", repository)
-    assert result.details["name"] == "good"
+    assert [arguments["name"] for arguments in collect_arguments(result, "snapshot").values()] == ["good"]
     assert "partial (PARTIAL)" in result.warnings[0]
 
 

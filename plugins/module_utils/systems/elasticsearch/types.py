@@ -15,7 +15,7 @@ from ...host.packages import OsFamily
 from ...host.process_unit import ProcessUnit
 from ...host.start_programs import StartPrograms
 from ...pipeline.rendered_files import RenderedFile
-from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host
+from ...pipeline.types import Action, Cluster, CommonParams, CommonState, CommonValidation, Host, Node
 from .config.generated import Generation, SecretsState
 from .config.uids import Accounts
 from .config.view import Contents, Slow, View
@@ -87,6 +87,7 @@ class Params(CommonParams, ServiceOptions):
     #: what the distribution needs to download and unpack Elasticsearch
     tool_packages: list[str]
     repository_url: str
+    repository_key_fingerprint: str
     java_home: str
     plugins: list[Source]
     address: str
@@ -107,10 +108,14 @@ class Params(CommonParams, ServiceOptions):
     repository_paths: list[str]
     ca_dir: str
     certificate_names: list[str]
+    certificate_days: int
     user: str
     password: str
     former_password: str
     snapshot_indices: list[str]
+    #: seconds
+    snapshot_timeout: float
+    drain_timeout: float
     keystore: dict[str, str]
     enabled: bool
     unit_extra: str
@@ -424,6 +429,7 @@ class Validation(CommonValidation):
 
 
 ElasticsearchHost = Host[Params, State, Values]
+ElasticsearchNode = Node[Params, State, Values, Config, Validation]
 ElasticsearchCluster = Cluster[Params, State, Values, Config, Validation]
 ElasticsearchMember = facts.Member[Files, NodeState]
 ElasticsearchFacts = facts.Facts[Files, NodeState]

@@ -114,7 +114,7 @@ def test_a_cluster_on_a_single_machine_keeps_its_replicas() -> None:
 def test_the_effect_of_a_setting_without_a_rule_is_not_known(name: str) -> None:
     cluster = FakeCluster().check()
     cluster.nodes["es2"].validation["changed_settings"] = [name, "discovery.seed_hosts"]
-    assert list_node_effects(cluster, "es2") == [f"not known: requests may fail or get slower ({name})"]
+    assert list_node_effects(cluster.nodes["es2"]) == [f"not known: requests may fail or get slower ({name})"]
 
 
 def test_a_node_reports_its_own_shards_and_those_at_one_address() -> None:

@@ -15,6 +15,7 @@ from module_utils.systems.elasticsearch.change import allocation
 from module_utils.systems.elasticsearch.config.settings import EXCLUDED
 from module_utils.systems.elasticsearch.rules.shards import BLOCKED, STUCK
 from module_utils.systems.elasticsearch.verbs.snapshots import check_room
+from pipeline_run import collect_arguments
 
 MARK = "cluster.routing.allocation.disk.watermark"
 
@@ -83,4 +84,5 @@ def test_a_restart_without_the_declared_replica_needs_consent(kind: str) -> None
     with pytest.raises(ValidationError, match="stops-last-copy"):
         cluster.update_states(unassigned=shards).plan()
     cluster.accept = "stops-last-copy"
-    assert (len(cluster.plan().turns), cluster.plan().details["needs_copy"]) == (3, False)
+    turns = collect_arguments(cluster.plan(), "limit_allocation").values()
+    assert [turn["gate"]["needs_copy"] for turn in turns] == [False] * 3

@@ -23,7 +23,7 @@ from module_utils.systems.elasticsearch.config.service import Service
 from module_utils.systems.elasticsearch.config.settings import HTTP_TLS, SECURITY, TLS
 from module_utils.systems.elasticsearch.read.local import LocalNode
 from module_utils.systems.elasticsearch.read.secrets import read_secrets
-from pipeline_run import collect_configs
+from pipeline_run import collect_arguments, collect_configs
 
 NEW: dict[str, Any] = {**STOPPED, "settings": {}, "joined": "", "version": "", "secrets": NO_SECRETS}
 SECRETS = {**NO_SECRETS, "serial": 1, "revision": "r1", "has_password": True, "ca_count": 1, "is_ca_used": True}
@@ -87,7 +87,7 @@ def test_the_step_in_the_warning_closes_a_cluster() -> None:
         cluster.plan()
     cluster.accept = "split-during-change"
     assert list_switches(cluster) == {"true"}
-    assert cluster.plan().details["together"] == HOSTS
+    assert list(collect_arguments(cluster.plan(), "at_once")) == HOSTS
 
 
 @pytest.mark.parametrize("enabled", [None, True])

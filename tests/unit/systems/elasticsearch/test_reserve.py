@@ -14,6 +14,7 @@ from module_utils.systems.elasticsearch.config.declared import list_objects, lis
 from module_utils.systems.elasticsearch.config.settings import ALLOCATION
 from module_utils.systems.elasticsearch.rules.shards import GIVEN_UP, NO_PLACE, STUCK, classify_unassigned
 from module_utils.systems.elasticsearch.system import ELASTICSEARCH
+from pipeline_run import collect_arguments
 from rule_examples.elasticsearch import SLOW, TEXT, build_sound, placed
 
 ONE_COPY = {"shard": "shop[0]", "holders": ["es1"], "kind": NO_PLACE, "why": "the others are drained"}
@@ -80,4 +81,6 @@ def test_a_run_assigns_a_shard_again_if_only_the_used_up_tries_keep_it_away(deci
     cluster = FakeCluster().update_states(unassigned=[{**ONE_COPY, "kind": kind}])
     cluster.update_validations(action="none", reasons=[])
     assert [finding.rule for finding in cluster.verify().errors] == ["shards-unassigned"]
-    assert cluster.plan().details["allows_allocation"] == bool(cluster.plan().rows) == (kind == GIVEN_UP)
+    assert (
+        bool(collect_arguments(cluster.plan(), "allow_allocation")) == bool(cluster.plan().rows) == (kind == GIVEN_UP)
+    )

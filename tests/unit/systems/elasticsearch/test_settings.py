@@ -66,48 +66,59 @@ def test_an_absent_member_changes_no_file() -> None:
 
 
 @pytest.mark.parametrize(
+    ("variables", "code", "name"),
+    [
+        ({"version": "7.x"}, "wrong-format", "version"),
+        ({"repository_key_fingerprint": "D88E42B4"}, "wrong-format", "repository_key_fingerprint"),
+        ({"cluster_name": "two words"}, "bad-character", "cluster_name"),
+        ({"config": {"cluster": {"routing": 1}}}, "wrong-type", "config"),
+        ({"config": {"index.number_of_shards": 3}}, "unsupported", "config"),
+        ({"node_roles": ["voting_only", "data"]}, "conflict", "node_roles"),
+        ({"version": "7.3.2", "node_roles": ["master", "data_hot"]}, "unsupported", "node_roles"),
+        ({"plugins": [{"name": "x", "url": "u"}]}, "wrong-format", "plugins"),
+        ({"plugins": ["x", {"name": "x"}]}, "duplicate", "plugins"),
+        ({"data_dir": ["/a", "/a/"]}, "duplicate", "data_dir"),
+        ({"data_dir": "data"}, "wrong-format", "data_dir"),
+        ({"data_dir": "/home/data"}, "unsupported", "data_dir"),
+        ({"http_port": "9300"}, "conflict", "http_port"),
+        ({"security_enabled": True, "user": "admin"}, "missing", "password"),
+        ({**SECURED, "ca_dir": "ca"}, "wrong-format", "ca_dir"),
+        ({**SECURED, "certificate_names": ["a"]}, "conflict", "certificate_names"),
+        ({"wipe_data": "yes"}, "wrong-format", "wipe_data"),
+        ({"leaving": ["es9"]}, "unknown-value", "leaving"),
+        ({"leaving": HOSTS}, "conflict", "leaving"),
+        ({"unit_extra": "Environment=ES_JAVA_OPTS=-Xmx1g"}, "conflict", "unit_extra"),
+        ({"jvm_options": ["-XX:MaxRAMPercentage=90"]}, "conflict", "jvm_options"),
+    ],
+)
+def test_an_error_has_a_code_and_names_its_variable(variables: dict[str, Any], code: str, name: str) -> None:
+    with pytest.raises(ValidationError) as error:
+        make_new_cluster(**variables).check()
+    assert error.value.causes == [(code, f"elasticsearch_{name}")]
+
+
+@pytest.mark.parametrize(
     ("variables", "message"),
     [
-        ({"version": "7.x"}, "has to be exact"),
         ({"version": "6.8.23"}, "versions 7 to 9. Upgrade an older cluster to 7.17 by hand"),
         ({"version": "10.0.0"}, "versions 7 to 9. Update the collection"),
         ({"config_dir": "/srv/config"}, "packages reads /etc/elasticsearch"),
-        ({"repository_key_fingerprint": "D88E42B4"}, "40 hexadecimal digits"),
-        ({"cluster_name": "two words"}, "elasticsearch_cluster_name: invalid"),
+        ({"address": "_eth7_"}, "no address for '_eth7_'. Its interfaces: lo, eth0"),
         ({"node_name": "same"}, "es1 and es2 both have same"),
         ({"address": "_local_"}, "both have 127.0.0.1:9300"),
-        ({"address": "_eth7_"}, "no address for '_eth7_'. Its interfaces: lo, eth0"),
         ({"config": {"node.master": True}}, "put 'master' into elasticsearch_node_roles"),
         ({"config": {"cluster.initial_master_nodes": ["es1"]}}, "forms a cluster of its own"),
         ({"config": {"clustername": "x"}}, "did you mean 'cluster.name'"),
         ({"config": {"clutser.routing.x": 1}}, "did you mean 'cluster'"),
-        ({"config": {"cluster": {"routing": 1}}}, "each with its whole name"),
-        ({"config": {"index.number_of_shards": 3}}, "belongs to an index"),
         ({"node_roles": ["masterr"]}, "did you mean 'master'"),
         ({"node_roles": ["data"]}, "needs a node with the role 'master'"),
-        ({"node_roles": ["voting_only", "data"]}, "needs 'master'"),
-        ({"version": "7.3.2", "node_roles": ["master", "data_hot"]}, "has no role"),
         ({"version": "7.3.2", "jvm_options": ["8:-Da=b"]}, "given in ES_JAVA_OPTS"),
         ({"install": "archive"}, "needs either url or file"),
         ({"install": "archive", "source": {"file": __file__, "checksum": "sha256:00"}}, "has the checksum"),
-        ({"plugins": [{"name": "x", "url": "u"}]}, "plugins x needs a checksum"),
-        ({"plugins": ["x", {"name": "x"}]}, "x is listed twice"),
-        ({"data_dir": ["/a", "/a/"]}, "/a is listed twice"),
-        ({"data_dir": "data"}, "must be an absolute path"),
-        ({"data_dir": "/home/data"}, "cannot reach /home/data"),
-        ({"http_port": "9300"}, "are both 9300"),
         ({"transport_port": 70000}, "between 1 and 65535"),
         ({"fault_interval_ms": 50}, "50 milliseconds is not plausible"),
-        ({"security_enabled": True, "user": "admin"}, "elasticsearch_password is empty"),
-        ({**SECURED, "ca_dir": "ca"}, "must be an absolute path"),
         ({"users": {"a": {}}}, "needs elasticsearch_security_enabled"),
-        ({**SECURED, "certificate_names": ["a"]}, "needs elasticsearch_ca_dir"),
         ({"http_tls": {"ca_file": "/etc/elasticsearch/../ca"}}, "needs cert_file.*reads it nowhere else"),
-        ({"wipe_data": "yes"}, "lose the data of NODE, ID"),
-        ({"leaving": ["es9"]}, "no member 'es9'"),
-        ({"leaving": HOSTS}, "has to stay"),
-        ({"unit_extra": "Environment=ES_JAVA_OPTS=-Xmx1g"}, "set elasticsearch_heap"),
-        ({"jvm_options": ["-XX:MaxRAMPercentage=90"]}, "set elasticsearch_memory_percent"),
     ],
 )
 def test_invalid_variables_are_refused(variables: dict[str, Any], message: str) -> None:
@@ -199,7 +210,7 @@ def test_every_variable_of_a_node_reaches_its_files(tmp_path: Path) -> None:
 
     def render(cluster: FakeCluster) -> object:
         plan_input = cluster.start_run().render()
-        return plan_input.nodes["es1"].config, plan_input.values["es1"]["names"]
+        return plan_input.nodes["es1"].config, plan_input.nodes["es1"].values["names"]
 
     before = render(make_new_cluster(**variables))
     for key in set(DEFAULTS) - {*run_variables, *VARIABLES}:

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from elasticsearch_world import ROLE, FakeCluster
 from module_utils.pipeline.errors import ValidationError
+from pipeline_run import collect_arguments
 
 NESTED = """\
 cluster: {name: steadfast}
@@ -37,7 +38,10 @@ def test_unit_and_plan_follow_the_rendered_file(tmp_path: Path) -> None:
         text in cluster.render_file(".service") for text in ("RequiresMountsFor=/srv/a\n", " /srv/log", "LimitMEMLOCK")
     )
     cluster.update_states(master="", members=[], running=False, joined="").update_validations(identity={})
-    assert cluster.plan().details["arguments"] == "-Ecluster.initial_master_nodes=my-es1,my-es2,my-es3"
+    assert (
+        collect_arguments(cluster.plan(), "apply")["es1"]["arguments"]
+        == "-Ecluster.initial_master_nodes=my-es1,my-es2,my-es3"
+    )
     assert {finding.rule for finding in cluster.decide().verdict.findings} == {"member-stopped"}
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from elasticsearch_world import SECURED, STOPPED, FakeCluster, list_turns
+from elasticsearch_world import SECURED, STOPPED, FakeCluster
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
@@ -19,8 +19,9 @@ from module_utils.systems.elasticsearch.config.certificate import (
     read_certificates,
     rotate_certificate,
 )
-from module_utils.systems.elasticsearch.config.settings import EXCLUDED
+from module_utils.systems.elasticsearch.config.settings import ALLOCATION, EXCLUDED, LIMIT
 from module_utils.systems.elasticsearch.system import ELASTICSEARCH
+from pipeline_run import collect_arguments, list_turns
 from role_tasks import list_tasks
 
 SET_STATE = "Drain, undrain, or move the elected master"
@@ -38,7 +39,19 @@ def test_the_last_node_is_not_drained() -> None:
 
 
 def test_a_move_keeps_the_exclusion_of_a_drained_node() -> None:
-    assert plan(FakeCluster().update_states(excluded_voters=["es3"]), "move", node="es2").details["voters"] == ["es1"]
+    move = plan(FakeCluster().update_states(excluded_voters=["es3"]), "move", node="es2")
+    assert collect_arguments(move, "node_state")["es1"]["voters"] == ["es1"]
+
+
+def test_a_second_drain_waits_and_a_second_undrain_does_nothing() -> None:
+    drained = FakeCluster().update_states(cluster_settings={EXCLUDED: "es2"}, excluded_voters=["es2"])
+    assert [row.action for row in plan(drained, "drain", node="es2").rows] == ["wait until it has no shards"]
+    assert not plan(FakeCluster(), "undrain", node="es2").steps
+
+
+def test_a_restart_says_that_it_ends_the_limit_of_an_interrupted_run() -> None:
+    rows = plan(FakeCluster().update_states(cluster_settings={ALLOCATION: LIMIT}), "restart", node="es2").rows
+    assert [(row.node, row.action) for row in rows] == [("cluster", "allow allocation"), ("es2", "restart")]
 
 
 def test_the_master_restarts_last_and_an_only_copy_needs_consent() -> None:
@@ -74,7 +87,7 @@ def test_a_restore_replaces_no_index_or_stream_in_use() -> None:
     expired = ["shrink-x1-.ds-logs-2025.01.01-000001"]
     saved = [*live, *expired, ".ds-events-2026.01.01-000001", "lost", ".security-7", "steadfast-verify-1f"]
     cluster = FakeCluster().update_states(contents=describe_contents(saved, ["logs", "events"], **live))
-    assert plan(cluster, "restore").details["indices"] == ["events", "lost", "closed"]
+    assert collect_arguments(plan(cluster, "restore"), "snapshot")["es1"]["indices"] == ["events", "lost", "closed"]
     assert "closed" in plan(cluster, "restore").consent
 
 
@@ -85,7 +98,9 @@ def test_no_certificate_of_a_foreign_ca_reaches_the_nodes(tmp_path: Path) -> Non
     with pytest.raises(ValidationError, match="does not trust the CA"):
         plan(cluster.update_states(trusted_cas=["another"]), "rotate")
     cluster.update_states(trusted_cas=read_certificates(f"{tmp_path}/ca.crt"))
-    assert plan(cluster, "rotate", secrets=["ca"]).details["stages"] == ["add_ca"]
+    assert collect_arguments(plan(cluster, "rotate", secrets=["ca"]), "rotate_certificates")["es1"]["stages"] == [
+        "add_ca"
+    ]
 
 
 def test_nodes_of_two_neighbouring_stages_trust_each_other(tmp_path: Path) -> None:
@@ -122,7 +137,7 @@ def test_check_mode_says_that_it_has_not_checked_the_room(verb: str, is_check_mo
     [("drain", SET_STATE), ("undrain", SET_STATE), ("backup", "snapshot"), ("restore_drill", "snapshot")],
 )
 def test_each_verb_runs_its_own_tasks(verb: str, task: str) -> None:
-    cluster = FakeCluster().update_states(contents=describe_contents(["logs"], []))
+    cluster = FakeCluster().update_states(contents=describe_contents(["logs"], []), excluded_voters=["es2"])
     assert list_tasks("elasticsearch", plan(cluster, verb, node="es2"), verb) == [task]
 
 

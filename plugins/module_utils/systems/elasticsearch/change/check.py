@@ -32,7 +32,7 @@ _TRANSPORT_KEYS = ("xpack.security.transport.ssl.key", "xpack.security.transport
 
 def list_members(cluster: ElasticsearchCluster) -> list[ClusterNode]:
     """Return all members as their rendered files describe them, and absent ones as the inventory does."""
-    members = {member["host"]: member for member in next(iter(cluster.values.values()))["absent_members"]}
+    members = {member["host"]: member for member in next(iter(cluster.nodes.values())).values["absent_members"]}
     members.update({host: describe_node(host, node.config["planned"]) for host, node in cluster.nodes.items()})
     return [members[host] for host in cluster.members]
 

@@ -17,7 +17,7 @@ from ..config.settings import (
     get_roles,
     has_default_roles,
 )
-from ..types import ElasticsearchCluster, Settings
+from ..types import ElasticsearchNode, Settings
 
 #: The first of these that is set decides where HTTP listens.
 _HTTP_BIND = ("http.bind_host", "http.host", "network.bind_host", "network.host")
@@ -40,9 +40,8 @@ _OBJECT_EFFECTS = {
 }
 
 
-def list_node_effects(cluster: ElasticsearchCluster, host: str) -> list[str]:
+def list_node_effects(node: ElasticsearchNode) -> list[str]:
     """Return what is different for clients after the restart of a node."""
-    node = cluster.nodes[host]
     state = node.state
     config = node.config
     validation = node.validation

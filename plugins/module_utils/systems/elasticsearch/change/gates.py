@@ -40,7 +40,7 @@ _ROTATION_ADVICE = (
 
 
 def select_checks(cluster: ElasticsearchCluster) -> dict[str, bool]:
-    """Return the keys of ``Plan.details`` for the gates that a node judges, right before their step."""
+    """Return which of the gates are in force that a node judges, right before their step."""
     accepts = cluster.request.acceptance.accepts
     return {
         "needs_copy": not accepts(STOPS_LAST_COPY.refuse("", "", "")),

@@ -4,9 +4,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from ....pipeline.errors import group_by_message, shorten_reasons
+from ....pipeline.phases import RemoveSecrets, SharedPhase
 from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.refusal import RefusalError
 from ....pipeline.rendered_files import format_location
@@ -21,19 +23,52 @@ from ..config.view import NodeView
 from ..read.view import NO_VIEW
 from ..rules.node import check_stop, is_needed_for_quorum
 from ..rules.shards import GIVEN_UP, MOVING
-from ..types import ClusterNode, ElasticsearchCluster
+from ..types import ClusterNode, ElasticsearchCluster, ElasticsearchNode
 from . import bootstrap, gates
 from .check import is_secured, list_members
 from .clients import describe_object_effects, list_node_effects
+from .phases import Apply, Gate, MoveShards, Phase, Trial
+from .steps import allow_allocation, choose_via, end_allocation_limit, limit_allocation, plan_apply, plan_preparation
 
 _OWN_TEMPLATE_ADVICE = ". Your template needs the lines for security from that of the role"
+_SECRETS_ADVICE = (
+    "Replace them with steadfast.ha.elasticsearch_rotate -e ha_secrets=ca, and then with -e ha_secrets=password"
+)
+
+
+@dataclass(frozen=True)
+class _Change:
+    """What the plan has decided. The lists have hosts."""
+
+    cluster: ElasticsearchCluster
+    #: the cluster as one of its nodes sees it
+    view: NodeView
+    #: host -> the name of its node, for all members
+    names: Mapping[str, str]
+    #: how many nodes the cluster has when none is missing
+    size: int
+    #: the master-eligible nodes of a cluster that this run forms; otherwise empty
+    initial_masters: Sequence[str]
+    is_new: bool
+    #: whether a gate has objected to a rolling change
+    is_at_once: bool
+    wiped: str
+    joined: Sequence[str]
+    stopped: Sequence[str]
+    #: those that change and run, and those of them that the cluster has
+    running: Sequence[str]
+    inside: Sequence[str]
+    together: Sequence[str]
+    rolling: Sequence[str]
+    #: the node that runs the tasks for the whole cluster
+    first: ElasticsearchNode
 
 
 def plan_change(cluster: ElasticsearchCluster) -> Plan:
     """Return what the run does. Raises ValidationError with every reason against it."""
     params = cluster.shared_params
     states = cluster.states
-    validations = cluster.validations
+    nodes = cluster.nodes
     members = {member["host"]: member for member in list_members(cluster)}
     staying = [host for host in states if host not in params["leaving"]]
     eligible = [host for host, member in members.items() if is_master_eligible(member)]
@@ -46,7 +81,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         view = states[joined[0]]
     names = {host: (host in states and states[host]["name"]) or member["name"] for host, member in members.items()}
 
-    changing = [host for host in staying if validations[host]["action"] != "none" or host == wiped or is_new]
+    changing = [host for host in staying if nodes[host].validation["action"] != "none" or host == wiped or is_new]
     # To name a node in elasticsearch_wipe_data is to ask for its start.
     stopped = [host for host in staying if states[host]["manual_stop"] and host != wiped]
     stop_warnings = [f"{host}: {states[host]['manual_stop']}" for host in stopped]
@@ -92,67 +127,36 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         refused = [finding for finding in findings if not cluster.request.acceptance.accepts(finding)]
         raise RefusalError(refused, cluster.request.acceptance, errors)
 
-    steps = []
-    for host in [*together, *rolling_hosts]:
-        reasons = list(validations[host]["reasons"])
-        if is_new:
-            reasons.insert(0, "form a new cluster")
-        if host == wiped:
-            reasons.insert(0, "REMOVE ITS DATA")
-        action = "restart" if states[host]["running"] else "start"
-        clients = "nothing"
-        if host in stopped:
-            action = "write files, leave stopped"
-        elif host in rolling_hosts:
-            clients = describe_restart_effect(view, names[host])
-        elif host in inside:
-            action = "restart, all at once"
-            clients = "no service until the nodes are back"
-        if host in inside:
-            effects = list_node_effects(cluster, host)
-            clients = "; ".join([*effects, clients] if clients != "nothing" else effects) or clients
-        steps.append(Step(host, action, shorten_reasons(reasons), clients))
-    is_limited = view["cluster_settings"].get(ALLOCATION) == LIMIT
-    objects = list(dict.fromkeys(entry for validation in validations.values() for entry in validation["objects"]))
-    installing = [host for host in staying if validations[host]["install"]]
-    finishing = [host for host in staying if validations[host]["finish"]]
-    steps += [Step("cluster", "allow allocation", "an interrupted run has limited it")] if is_limited else []
-    given_up = [shard["shard"] for shard in view["unassigned"] if shard["kind"] == GIVEN_UP]
-    if given_up:
-        steps.append(Step("cluster", "assign shards again", f"it has given up on {shorten_reasons(given_up)}"))
-    steps += [Step(host, "finish", shorten_reasons(validations[host]["finish"])) for host in finishing]
-    steps += [Step("cluster", "write", shorten_reasons(objects), describe_object_effects(objects))] if objects else []
-    steps += [
-        Step(host, "move its shards away, and stop", "it is in elasticsearch_leaving", "they have to use other nodes")
-        for host in leaving
-    ]
-    tested = [host for host in changing if host in (*running, *stopped) and validations[host]["is_different"]]
+    change = _Change(
+        cluster=cluster,
+        view=view,
+        names=names,
+        size=size,
+        initial_masters=sorted(voters.values()) if is_new else [],
+        is_new=is_new,
+        is_at_once=is_at_once,
+        wiped=wiped,
+        joined=joined,
+        stopped=stopped,
+        running=running,
+        inside=inside,
+        together=together,
+        rolling=rolling_hosts,
+        first=next(nodes[host] for host in [*joined, *starting, *staying] if host in staying),
+    )
+    staying_nodes = [nodes[host] for host in staying]
+    steps = [step for node in staying_nodes if node.validation["install"] for step in plan_preparation(node)]
+    steps += [step for host in [*together, *rolling_hosts] for step in _plan_node(change, nodes[host])]
+    steps += _plan_allocation(change)
+    steps += [step for node in staying_nodes if node.validation["finish"] for step in _plan_finish(change, node)]
+    steps += _plan_objects(change)
+    if not is_new and any(not nodes[host].validation["identity"] for host in starting):
+        steps.append(Step(Phase.CHECK_REPOSITORIES, change.first.host))
+    if leaving:
+        steps += _plan_leaving(change, leaving, eligible)
     return Plan(
-        install_steps=[_describe_preparation(cluster, host) for host in installing],
         steps=steps,
         awaits_settings=awaits_firewall,
-        turns=[Turn(host, {host: {"gate": {"name": names[host], "size": size}}}) for host in rolling_hosts],
-        details={
-            **checks,
-            "installing": installing,
-            "changing": changing,
-            "finishing": finishing,
-            "together": together,
-            "tested": tested,
-            "tested_first": [host for host in tested if host in running],
-            "allows_allocation": bool(starting or is_limited or given_up),
-            "secret_takers": [host for host in staying if validations[host]["needs_secrets"]],
-            "tests_repositories": any(not validations[host]["identity"] for host in starting) and not is_new,
-            "finishes": bool(changing or finishing or objects),
-            "outside": [] if is_at_once else [host for host in running if host in together],
-            "wiped": wiped,
-            "stopped": stopped,
-            "first": next(host for host in [*joined, *starting, *staying] if host in staying),
-            "via": {host: next((other for other in joined if other != host), host) for host in changing},
-            "leaving": [names[host] for host in leaving],
-            "leaving_voters": [names[host] for host in leaving if host in eligible],
-            "arguments": _format_arguments(cluster, sorted(voters.values()) if is_new else []),
-        },
         expected={host: {"absent": [*params["absent_members"], *stopped]} for host in states if stopped},
         local_files=[
             source["file"]
@@ -161,10 +165,115 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
             if "file" in source
         ],
         findings=findings,
-        warnings=_list_warnings(cluster, staying)
+        warnings=_list_warnings(staying_nodes)
         + (gates.warn_of_unchecked_room(cluster) if leaving else [])
-        + _list_untested_templates(cluster, [host for host in starting if host not in running]),
+        + _list_untested_templates([nodes[host] for host in starting if host not in running]),
     )
+
+
+def _describe_node_change(change: _Change, node: ElasticsearchNode) -> Step:
+    """Return the first step of a node that changes. Its other steps have the same words."""
+    host = node.host
+    reasons = list(node.validation["reasons"])
+    if change.is_new:
+        reasons.insert(0, "form a new cluster")
+    if host == change.wiped:
+        reasons.insert(0, "REMOVE ITS DATA")
+    action = "restart" if node.state["running"] else "start"
+    clients = "nothing"
+    if host in change.stopped:
+        action = "write files, leave stopped"
+    elif host in change.rolling:
+        clients = describe_restart_effect(change.view, change.names[host])
+    elif host in change.inside:
+        action = "restart, all at once"
+        clients = "no service until the nodes are back"
+    if host in change.inside and (effects := list_node_effects(node)):
+        if clients != "nothing":
+            effects.append(clients)
+        clients = "; ".join(effects)
+    return Step(Phase.STAGE, host, action, shorten_reasons(reasons), clients)
+
+
+def _plan_node(change: _Change, node: ElasticsearchNode) -> Iterator[Step]:
+    """Yield the steps that test the new files of a node, apply them, and clean up. They share one row."""
+    host = node.host
+    row = _describe_node_change(change, node)
+    yield row
+    if host in (*change.running, *change.stopped) and node.validation["is_different"]:
+        yield replace(row, phase=Phase.TEST, arguments=Trial(is_early=host in change.running))
+    via = choose_via(change.cluster, node, change.joined)
+    if host in change.rolling:
+        row = replace(row, turn=Turn(host))
+        needs_copy = gates.select_checks(change.cluster)["needs_copy"]
+        yield limit_allocation(node, row, Gate(name=change.names[host], size=change.size, needs_copy=needs_copy), via)
+    else:
+        if host in change.running and not change.is_at_once:
+            yield Step(Phase.OUTSIDE, host)
+        yield replace(row, phase=Phase.AT_ONCE)
+    arguments = _format_arguments(change.cluster, change.initial_masters)
+    yield from plan_apply(node, row, Apply(arguments=arguments, is_wiped=host == change.wiped, via=via))
+    if host not in change.stopped:
+        yield replace(row, phase=Phase.START)
+        if host in change.together:
+            # As at the end of a turn. The new files may have repaired shards that the cluster has given up on.
+            step = allow_allocation(change.first, row.action, row.reason)
+            yield replace(step, subject=host, clients=row.clients)
+    yield replace(row, phase=Phase.CLEAN_UP, turn=None)
+
+
+def _plan_allocation(change: _Change) -> Iterator[Step]:
+    """Yield the steps for shards that the cluster does not assign by itself."""
+    if change.view["cluster_settings"].get(ALLOCATION) == LIMIT:
+        yield end_allocation_limit(change.first)
+    if given_up := [shard["shard"] for shard in change.view["unassigned"] if shard["kind"] == GIVEN_UP]:
+        yield allow_allocation(change.first, "assign shards again", f"it has given up on {shorten_reasons(given_up)}")
+
+
+def _plan_finish(change: _Change, node: ElasticsearchNode) -> Iterator[Step]:
+    """Yield the steps of a node that need no restart."""
+    reason = shorten_reasons(node.validation["finish"])
+    if node.host not in (*change.together, *change.rolling, *change.stopped):
+        yield Step(Phase.BOOT, node.host, "finish", reason)
+    yield Step(Phase.CLEAN_UP, node.host, "finish", reason)
+
+
+def _plan_objects(change: _Change) -> Iterator[Step]:
+    """Yield the step that writes the declared objects. An upgrade or a loss of data can make them differ, too."""
+    host = change.first.host
+    nodes = change.cluster.nodes.values()
+    if objects := list(dict.fromkeys(entry for node in nodes for entry in node.validation["objects"])):
+        yield Step(Phase.OBJECTS, host, "write", shorten_reasons(objects), describe_object_effects(objects), "cluster")
+    elif (change.together or change.rolling) and change.first.config["objects"]:
+        reason = "templates, repositories, roles and users, if they differ by then"
+        yield Step(Phase.OBJECTS, host, "write", reason, subject="cluster")
+
+
+def _plan_leaving(change: _Change, leaving: Sequence[str], eligible: Sequence[str]) -> Iterator[Step]:
+    """Yield the steps that remove these hosts from the cluster, and that finish the removal of earlier ones."""
+    first = change.first
+    installed = [node.host for node in change.cluster.nodes.values() if node.state["version"]]
+    reason = "it is in elasticsearch_leaving"
+    for host in leaving:
+        name = change.names[host]
+        arguments = MoveShards(
+            names=[name],
+            voters=[name] if host in eligible else [],
+            check_disks=gates.select_checks(change.cluster)["check_disks"],
+            wait=first.params["drain_timeout"],
+        )
+        row = Step(Phase.LEAVE, host, "move its shards away, and stop", reason, "they have to use other nodes")
+        yield replace(row, phase=Phase.MOVE_SHARDS, host=first.host, subject=host, arguments=arguments)
+        if host in installed:
+            yield row
+    for host in first.params["leaving"]:
+        if host in installed and host not in leaving:
+            yield Step(Phase.LEAVE, host, "leave stopped, also at boot", reason)
+    for host in first.params["leaving"]:
+        secrets = RemoveSecrets(hosts=[host], advice=_SECRETS_ADVICE)
+        yield Step(
+            SharedPhase.REMOVE_SECRETS, first.host, "remove its secrets", reason, subject=host, arguments=secrets
+        )
 
 
 def _format_arguments(cluster: ElasticsearchCluster, initial_masters: Sequence[str]) -> str:
@@ -178,15 +287,6 @@ def _format_arguments(cluster: ElasticsearchCluster, initial_masters: Sequence[s
     old = {seed for state in cluster.states.values() for seed in to_list(state["settings"].get(name))}
     new = {seed for node in cluster.nodes.values() for seed in to_list(node.config["settings"].get(name))}
     return f"-E{name}={','.join(sorted(old | new))}" if old - new else ""
-
-
-def _describe_preparation(cluster: ElasticsearchCluster, host: str) -> Step:
-    """Return the row of the plan for the installation on a host. A running node loads a new certificate at once."""
-    node = cluster.nodes[host]
-    lost_names = node.values["lost_names"]
-    clients = f"its certificate is no longer valid for {', '.join(lost_names)}" if lost_names else "nothing"
-    # Not shortened: no other row names the packages and the account.
-    return Step(host, "prepare", "; ".join(node.validation["install"]), clients)
 
 
 def describe_restart_effect(view: NodeView, name: str) -> str:
@@ -209,10 +309,11 @@ def _check_losses(
         if member["host"] not in cluster.nodes:
             continue
         host = member["host"]
-        name = names[member["host"]]
-        params = cluster.nodes[host].params
-        state = cluster.nodes[host].state
-        validation = cluster.nodes[host].validation
+        name = names[host]
+        node = cluster.nodes[host]
+        params = node.params
+        state = node.state
+        validation = node.validation
         advice = f"With its old roles, remove {host} by elasticsearch_leaving. Then add it with the new ones"
         is_demoted = name in view["eligible"] and name in view["voting"] and not is_master_eligible(member)
         if is_demoted and 2 * len(votes) <= len(view["voting"]):
@@ -245,37 +346,34 @@ def _check_losses(
     return errors
 
 
-def _list_warnings(cluster: ElasticsearchCluster, staying: Sequence[str]) -> list[str]:
-    versions = sorted({cluster.nodes[host].params["version"] for host in staying})
+def _list_warnings(staying: Sequence[ElasticsearchNode]) -> list[str]:
+    versions = sorted({node.params["version"] for node in staying})
     warnings = []
     if len(versions) > 1:
         warnings.append(f"elasticsearch_version: the cluster will be a mix of {', '.join(versions)}")
-    is_undecided = any(cluster.nodes[host].params["security_enabled"] is None for host in staying)
-    is_open = not all(is_secured(cluster.nodes[host].config) for host in staying)
-    has_own_template = any(cluster.nodes[host].config["yml"]["template"] != CONFIG.name for host in staying)
+    is_undecided = any(node.params["security_enabled"] is None for node in staying)
+    is_open = not all(is_secured(node.config) for node in staying)
+    has_own_template = any(node.config["yml"]["template"] != CONFIG.name for node in staying)
     if is_undecided and is_open:
         warnings.append(OPEN_WARNING + (_OWN_TEMPLATE_ADVICE if has_own_template else ""))
     return warnings + [
-        f"{host} has been in a cluster, but starts without data. Check that its data disk is mounted"
-        for host in staying
-        if cluster.nodes[host].state["joined"] and not cluster.nodes[host].validation["identity"]
+        f"{node.host} has been in a cluster, but starts without data. Check that its data disk is mounted"
+        for node in staying
+        if node.state["joined"] and not node.validation["identity"]
     ]
 
 
-def _list_untested_templates(cluster: ElasticsearchCluster, starting: Sequence[str]) -> list[str]:
+def _list_untested_templates(starting: Sequence[ElasticsearchNode]) -> list[str]:
     """Return a warning for each user's template that is not tested before the start.
 
     A test node starts only beside a node that runs, and the role knows few of the server's settings.
     """
-    files = {
-        host: cluster.nodes[host].config["yml"] for host in starting if cluster.nodes[host].validation["is_different"]
-    }
     message = "not checked: the node does not run, so its start is the first test of these settings"
     return group_by_message(
         {
-            host: [f"{format_location(file)}: {message}"]
-            for host, file in files.items()
-            if file["template"] != CONFIG.name
+            node.host: [f"{format_location(node.config['yml'])}: {message}"]
+            for node in starting
+            if node.validation["is_different"] and node.config["yml"]["template"] != CONFIG.name
         }
     )
 

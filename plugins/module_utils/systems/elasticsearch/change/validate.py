@@ -154,12 +154,11 @@ def _list_restart_reasons(node: LocalNode, config: Config) -> list[str]:
     """Return why a node needs a start or a restart although its files are up to date."""
     if not systemd.is_running(node.unit):
         return [] if config["is_stopped_by_hand"] else ["it does not run"]
-    revision = systemd.read_revision(systemd.get_main_pid(node.unit))
-    return (
-        []
-        if revision == systemd.parse_revision(config["files"][node.service.unit_file])
-        else ["it was started with other files"]
-    )
+    unit_file = node.service.unit_file
+    started_at = systemd.parse_timestamp(node.unit, "ExecMainStartTimestamp")
+    if systemd.find_staleness(systemd.get_main_pid(node.unit), unit_file, config["files"][unit_file], started_at):
+        return ["it was started with other files"]
+    return []
 
 
 def _list_missing_prerequisites(node: LocalNode, config: Config, kept: Sequence[str], will_start: bool) -> list[str]:

@@ -8,7 +8,7 @@ import ipaddress
 import re
 from collections.abc import Sequence
 
-from ....pipeline.errors import ValidationError
+from ....pipeline.errors import ErrorMessage, ValidationError
 from ..types import ClusterNode, Settings, State
 from .schema import to_list
 from .settings import SEED_HOSTS, get_first_setting, get_transport_port
@@ -59,7 +59,11 @@ def resolve_address(host: str, variable: str, host_value: str, state: State) -> 
     if not candidates:
         interface_names = ", ".join(state["interfaces"])
         raise ValidationError(
-            f"elasticsearch_{variable}: {host} has no address for {host_value!r}. Its interfaces: {interface_names}"
+            ErrorMessage(
+                f"elasticsearch_{variable}: {host} has no address for {host_value!r}. "
+                f"Its interfaces: {interface_names}",
+                "unknown-value",
+            )
         )
     return min(candidates)[1]
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import TypedDict
 
-from ....pipeline.errors import raise_errors, suggest
+from ....pipeline.errors import ErrorMessage, raise_errors, suggest
 from ....pipeline.types import Variables
 from ..types import ApiObject
 from .schema import to_list
@@ -37,7 +37,10 @@ def list_objects(variables: Variables) -> list[ApiObject]:
     Each comes after those that it may refer to. Those to remove come last, in reverse order. Raises ValidationError.
     """
     raise_errors(
-        f"elasticsearch_{variable}.{name}: must be a dictionary, as in the API. An empty one removes it"
+        ErrorMessage(
+            f"elasticsearch_{variable}.{name}: must be a dictionary, as in the API. An empty one removes it",
+            "wrong-type",
+        )
         for variable in VARIABLES
         for name, body in (variables.get(variable) or {}).items()
         if body and not isinstance(body, dict)
@@ -64,32 +67,48 @@ class User(TypedDict, total=False):
 
 def check_users(users: Mapping[str, User], role_user: str) -> list[str]:
     """Return the errors in elasticsearch_users. None shows a password. The role logs in as ``role_user``."""
-    errors = []
+    errors: list[str] = []
     for name, entry in users.items():
         user_label = f"elasticsearch_users: {name}"
         if name == role_user:
             errors.append(
-                f"{user_label} is elasticsearch_user. Its password is elasticsearch_password. "
-                "Remove it from elasticsearch_users"
+                ErrorMessage(
+                    f"{user_label} is elasticsearch_user. Its password is elasticsearch_password. "
+                    "Remove it from elasticsearch_users",
+                    "conflict",
+                )
             )
         elif not _is_mapping(entry):
-            errors.append(f"{user_label} has to be a mapping with password and roles, or {{}} to remove the user")
+            errors.append(
+                ErrorMessage(
+                    f"{user_label} has to be a mapping with password and roles, or {{}} to remove the user",
+                    "wrong-type",
+                )
+            )
         elif not entry and name in BUILT_IN_USERS:
-            errors.append(f"{user_label} is built in and cannot be removed")
+            errors.append(ErrorMessage(f"{user_label} is built in and cannot be removed", "unsupported"))
         elif entry:
             errors += _check_user(user_label, str(name), entry)
     return errors
 
 
 def _check_user(user_label: str, name: str, entry: User) -> list[str]:
-    errors = [f"{user_label}: unknown key {suggest(key, sorted(USER_KEYS))}" for key in entry if key not in USER_KEYS]
+    errors: list[str] = [
+        ErrorMessage(f"{user_label}: unknown key {suggest(key, sorted(USER_KEYS))}", "unknown-key")
+        for key in entry
+        if key not in USER_KEYS
+    ]
     password: object = entry.get("password")
     if not isinstance(password, str) or len(password) < MIN_PASSWORD_LENGTH:
-        errors.append(f"{user_label} needs a password of {MIN_PASSWORD_LENGTH} characters at least, in quotes")
+        errors.append(
+            ErrorMessage(
+                f"{user_label} needs a password of {MIN_PASSWORD_LENGTH} characters at least, in quotes", "missing"
+            )
+        )
     if name in BUILT_IN_USERS and set(entry) - {"password"}:
-        errors.append(f"{user_label} is built in: only the password can be set")
+        errors.append(ErrorMessage(f"{user_label} is built in: only the password can be set", "unsupported"))
     elif name not in BUILT_IN_USERS and not _is_list(entry.get("roles")):
-        errors.append(f"{user_label} needs roles, a list of names")
+        errors.append(ErrorMessage(f"{user_label} needs roles, a list of names", "missing"))
     return errors
 
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from ....pipeline.errors import ValidationError
+from ....pipeline.errors import ErrorMessage, ValidationError
 
 MIB = 1024**2
 #: below it pointers are compressed on every JVM
@@ -26,7 +26,9 @@ _UNITS = {"": 1, "k": 1024, "m": MIB, "g": 1024 * MIB}
 def _parse_size(text: str) -> int:
     match = re.fullmatch(r"([0-9]+)([kmgKMG]?)[bB]?", text.strip())
     if not match:
-        raise ValidationError(f"elasticsearch_heap is {text!r}, has to be a size such as 512m or 4g")
+        raise ValidationError(
+            ErrorMessage(f"elasticsearch_heap is {text!r}, has to be a size such as 512m or 4g", "wrong-format")
+        )
     return int(match.group(1)) * _UNITS[match.group(2).lower()]
 
 
@@ -39,13 +41,18 @@ def split_heap(heap: str, options: Sequence[str]) -> tuple[str, list[str]]:
         heap_option = match.group()
         if match.group(1):
             raise ValidationError(
-                f"elasticsearch_jvm_options: remove {heap_option}, and set elasticsearch_memory_percent"
+                ErrorMessage(
+                    f"elasticsearch_jvm_options: remove {heap_option}, and set elasticsearch_memory_percent", "conflict"
+                )
             )
         heap = heap or match.group(2)
         if _parse_size(heap) != _parse_size(match.group(2)):
             raise ValidationError(
-                f"elasticsearch_jvm_options: remove {heap_option}: the heap is also set to {heap}. "
-                "Set it in elasticsearch_heap only"
+                ErrorMessage(
+                    f"elasticsearch_jvm_options: remove {heap_option}: the heap is also set to {heap}. "
+                    "Set it in elasticsearch_heap only",
+                    "conflict",
+                )
             )
     return heap, [option for option in options if not OPTION.match(option)]
 
@@ -61,12 +68,18 @@ def compute_heap_bytes(heap_size: str, percent: float, memory_bytes: int, source
     size = _parse_size(heap_size)
     if size > allowed_bytes:
         raise ValidationError(
-            f"elasticsearch_heap is {size // MIB} MiB, but {percent:g} % of the "
-            f"{memory_bytes // MIB} MiB here (by {source}) are {allowed_bytes // MIB} MiB; the kernel's cache of files "
-            "needs the rest. Lower the heap, or raise elasticsearch_memory_percent"
+            ErrorMessage(
+                f"elasticsearch_heap is {size // MIB} MiB, but {percent:g} % of the "
+                f"{memory_bytes // MIB} MiB here (by {source}) are {allowed_bytes // MIB} MiB; "
+                "the kernel's cache of files needs the rest. Lower the heap, or raise elasticsearch_memory_percent",
+                "out-of-range",
+            )
         )
     if size < MIN_HEAP_BYTES:
         raise ValidationError(
-            f"elasticsearch_heap is {size // MIB} MiB, a node needs {MIN_HEAP_BYTES // MIB} MiB at least"
+            ErrorMessage(
+                f"elasticsearch_heap is {size // MIB} MiB, a node needs {MIN_HEAP_BYTES // MIB} MiB at least",
+                "out-of-range",
+            )
         )
     return size

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from typing import Any, Optional, TypedDict
 
 from ....node.state_types import Opening
-from ....pipeline.errors import check_single_line, check_unique, name_character, raise_errors, suggest
+from ....pipeline.errors import ErrorMessage, check_single_line, check_unique, name_character, raise_errors, suggest
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
 from ..types import Params, ServiceOptions, TlsOptions
@@ -65,7 +65,10 @@ def parse_params(host_input: HostInput) -> Params:
         + _check_security(variables)
     )
     version = parse_version(variables["version"] or "9.0.0")
-    errors += [f"elasticsearch_node_roles: {error}" for error in check_roles(variables["node_roles"], version)]
+    errors += [
+        ErrorMessage(f"elasticsearch_node_roles: {error}", error.code)
+        for error in check_roles(variables["node_roles"], version)
+    ]
     errors += _check_blanks(variables["jvm_options"]) if version < (8,) else []
     raise_errors(errors)
     size, options = heap.split_heap(variables["heap"], variables["jvm_options"])
@@ -82,12 +85,15 @@ def parse_params(host_input: HostInput) -> Params:
     return select_keys(Params, {**variables, **derived, "heap": size, "jvm_options": options, "tool_packages": tools})
 
 
-def check_directory(path: str, unit_extra: str) -> list[str]:
+def check_directory(path: str, unit_extra: str) -> list[ErrorMessage]:
     """Return an error if the unit cannot use a directory."""
     if not re.fullmatch(r"/[\w.+@/-]+", path):
-        return [f"{path!r} must be an absolute path of letters, digits and ._+@-" + name_character(r"[^\w.+@/-]", path)]
+        character = name_character(r"[^\w.+@/-]", path)
+        return [
+            ErrorMessage(f"{path!r} must be an absolute path of letters, digits and ._+@-{character}", "wrong-format")
+        ]
     if re.match(r"/(home|root|tmp|var/tmp)(/|$)", path) and "Protect" not in unit_extra:
-        return [f"the hardened unit cannot reach {path}. Use a directory such as /srv"]
+        return [ErrorMessage(f"the hardened unit cannot reach {path}. Use a directory such as /srv", "unsupported")]
     return []
 
 
@@ -144,33 +150,52 @@ def _check_values(variables: Variables) -> list[str]:
     ]
     names += [("keystore", name) for name in variables["keystore"]]
     names += [("plugins", str(plugin.get("name", ""))) for plugin in variables["plugins"]]
-    errors = [
-        f"elasticsearch_{key}: invalid name {name!r}{name_character('[^A-Za-z0-9._-]', name)}. "
-        "Use letters, digits, '.', '_' and '-'"
+    errors: list[str] = [
+        ErrorMessage(
+            f"elasticsearch_{key}: invalid name {name!r}{name_character('[^A-Za-z0-9._-]', name)}. "
+            "Use letters, digits, '.', '_' and '-'",
+            "bad-character",
+        )
         for key, name in names
         if not _NAME.fullmatch(name)
     ]
     errors += [
-        f"elasticsearch_{key} must be at least {minimum}"
+        ErrorMessage(f"elasticsearch_{key} must be at least {minimum}", "out-of-range")
         for key, minimum in _MINIMUMS.items()
         if variables[key] < minimum
     ]
-    errors += [f"elasticsearch_{key} must be between 1 and 65535" for key in _PORTS if not 0 < variables[key] < 65536]
+    errors += [
+        ErrorMessage(f"elasticsearch_{key} must be between 1 and 65535", "out-of-range")
+        for key in _PORTS
+        if not 0 < variables[key] < 65536
+    ]
     if variables["http_port"] == variables["transport_port"]:
         errors.append(
-            f"elasticsearch_http_port and elasticsearch_transport_port are both {variables['http_port']}. "
-            "Change one of them"
+            ErrorMessage(
+                f"elasticsearch_http_port and elasticsearch_transport_port are both {variables['http_port']}. "
+                "Change one of them",
+                "conflict",
+            )
         )
     if variables["wipe_data"] and not WIPE.fullmatch(variables["wipe_data"]):
-        errors.append("elasticsearch_wipe_data must have the form 'lose the data of NODE, ID'")
+        errors.append(
+            ErrorMessage("elasticsearch_wipe_data must have the form 'lose the data of NODE, ID'", "wrong-format")
+        )
     unknown_hosts = [host for host in variables["leaving"] if host not in variables["members"]]
     errors += [
-        f"elasticsearch_leaving: there is no member {suggest(host, variables['members'])}" for host in unknown_hosts
+        ErrorMessage(
+            f"elasticsearch_leaving: there is no member {suggest(host, variables['members'])}", "unknown-value"
+        )
+        for host in unknown_hosts
     ]
     if variables["leaving"] and set(variables["members"]) <= {*variables["leaving"], *variables["absent_members"]}:
-        errors.append("elasticsearch_leaving: at least one member that is not absent has to stay")
+        errors.append(
+            ErrorMessage("elasticsearch_leaving: at least one member that is not absent has to stay", "conflict")
+        )
     return errors + [
-        f"elasticsearch_unit_extra: remove {match.group().strip()}, and set elasticsearch_{key}"
+        ErrorMessage(
+            f"elasticsearch_unit_extra: remove {match.group().strip()}, and set elasticsearch_{key}", "conflict"
+        )
         for pattern, key in _IN_UNIT.items()
         if (match := re.search(pattern, variables["unit_extra"]))
     ]
@@ -182,8 +207,11 @@ def _check_placeholders(variables: Variables) -> list[str]:
         return []
     defined = re.findall(r"(\w+)=", variables["unit_extra"])
     return [
-        f"elasticsearch_config.{key}: contains '${{', which Elasticsearch would replace. Write the value itself, put "
-        "it into elasticsearch_keystore, or set the variable with Environment= in elasticsearch_unit_extra"
+        ErrorMessage(
+            f"elasticsearch_config.{key}: contains '${{', which Elasticsearch would replace. Write the value itself, "
+            "put it into elasticsearch_keystore, or set the variable with Environment= in elasticsearch_unit_extra",
+            "bad-character",
+        )
         for key, value in variables["config"].items()
         if any(name not in defined for name in _PLACEHOLDER.findall(str(value)))
     ]
@@ -192,26 +220,35 @@ def _check_placeholders(variables: Variables) -> list[str]:
 def _check_blanks(options: Sequence[str]) -> list[str]:
     """Return an error for each option that the start script of version 7 would tear apart. Two options are fine."""
     return [
-        f"elasticsearch_jvm_options entry {number}: contains a blank, where version 7 would split the option. Remove it"
+        ErrorMessage(
+            f"elasticsearch_jvm_options entry {number}: contains a blank, where version 7 would split the option. "
+            "Remove it",
+            "bad-character",
+        )
         for number, option in enumerate(options, 1)
         if re.match(r"[^#]\S*(\s+-\S*)*\s+[^\s-]", option.strip()) and not option.startswith("--")
     ]
 
 
 def _check_paths(variables: Variables) -> list[str]:
-    errors = [] if variables["data_dir"] else ["elasticsearch_data_dir is empty. Name at least one directory"]
+    errors: list[str] = []
+    if not variables["data_dir"]:
+        errors.append(ErrorMessage("elasticsearch_data_dir is empty. Name at least one directory", "missing"))
     if variables["home"] and variables["install"] != "archive":
-        errors.append("elasticsearch_home needs elasticsearch_install=archive")
+        errors.append(ErrorMessage("elasticsearch_home needs elasticsearch_install=archive", "conflict"))
     # Root copies files from there, and empties its subdirectories.
     work_dir = f"{variables['work_dir']}/"
     errors += [
-        f"elasticsearch_work_dir overlaps with {path} (elasticsearch_{key}). Give the role a directory of its own"
+        ErrorMessage(
+            f"elasticsearch_work_dir overlaps with {path} (elasticsearch_{key}). Give the role a directory of its own",
+            "conflict",
+        )
         for key in ("data_dir", "log_dir", "config_dir", "repository_paths")
         for path in to_list(variables[key])
         if work_dir.startswith(f"{path}/") or path.startswith(work_dir)
     ]
     return errors + [
-        f"elasticsearch_{key}: {error}"
+        ErrorMessage(f"elasticsearch_{key}: {error}", error.code)
         for key in ("data_dir", "home", *_DIRECTORIES, "repository_paths")
         for path in to_list(variables[key])
         for error in check_directory(path, variables["unit_extra"])
@@ -220,36 +257,57 @@ def _check_paths(variables: Variables) -> list[str]:
 
 def check_installation(params: Params) -> list[str]:
     """Return the errors that concern only a run that installs. Verify and the verbs take any cluster."""
-    errors = [
-        f"elasticsearch_{key}: the vendor's packages give their files to '{default}' at each upgrade. "
-        f"Remove this variable, or set elasticsearch_install=archive"
+    errors: list[str] = [
+        ErrorMessage(
+            f"elasticsearch_{key}: the vendor's packages give their files to '{default}' at each upgrade. "
+            f"Remove this variable, or set elasticsearch_install=archive",
+            "unsupported",
+        )
         for key, default in (("service_user", Service.service_user), ("service_group", Service.service_group))
         if params.get(key) != default and params["install"] != "archive"
     ]
     if params["install"] != "archive" and params["config_dir"] != PACKAGE_CONFIG:
         errors.append(
-            f"elasticsearch_config_dir: the start script of the vendor's packages reads {PACKAGE_CONFIG}, not "
-            f"{params['config_dir']}. Remove this variable, or set elasticsearch_install=archive"
+            ErrorMessage(
+                f"elasticsearch_config_dir: the start script of the vendor's packages reads {PACKAGE_CONFIG}, not "
+                f"{params['config_dir']}. Remove this variable, or set elasticsearch_install=archive",
+                "unsupported",
+            )
         )
     if not params["version"]:
         errors.append(
-            "elasticsearch_version: is required. Set it to the version that the nodes shall run, such as 9.5.3"
+            ErrorMessage(
+                "elasticsearch_version: is required. Set it to the version that the nodes shall run, such as 9.5.3",
+                "missing",
+            )
         )
     return errors
 
 
 def _check_service(service: ServiceOptions) -> list[str]:
-    errors = []
+    errors: list[str] = []
     if service["service_user"] == "root":
-        errors.append("elasticsearch_service_user: Elasticsearch does not run as root. Name another user")
+        errors.append(
+            ErrorMessage(
+                "elasticsearch_service_user: Elasticsearch does not run as root. Name another user", "unsupported"
+            )
+        )
     if service["service_name"].endswith(".service"):
-        errors.append("elasticsearch_service_name: remove '.service' from the name")
+        errors.append(ErrorMessage("elasticsearch_service_name: remove '.service' from the name", "wrong-format"))
     if not re.search(r"/systemd/system$", service["unit_dir"]):
         errors.append(
-            "elasticsearch_unit_dir: systemd does not read units there. Use, for example, /etc/systemd/system"
+            ErrorMessage(
+                "elasticsearch_unit_dir: systemd does not read units there. Use, for example, /etc/systemd/system",
+                "wrong-format",
+            )
         )
     if not re.match(r"/run(/|$)", service["runtime_dir"]):
-        errors.append("elasticsearch_runtime_dir must be /run or below it: its files must not survive a reboot")
+        errors.append(
+            ErrorMessage(
+                "elasticsearch_runtime_dir must be /run or below it: its files must not survive a reboot",
+                "wrong-format",
+            )
+        )
     return errors
 
 
@@ -259,53 +317,84 @@ def _check_sources(variables: _SourceVariables) -> list[str]:
     sources = {f"plugins {item.get('name')}": item for item in variables["plugins"] if set(item) != {"name"}}
     sources.update({} if variables["install"] == "repository" or variables["home"] else {"source": variables["source"]})
     if not re.fullmatch(r"[0-9A-Fa-f]{40}", variables["repository_key_fingerprint"]):
-        errors.append("elasticsearch_repository_key_fingerprint must have 40 hexadecimal digits, without blanks")
+        errors.append(
+            ErrorMessage(
+                "elasticsearch_repository_key_fingerprint must have 40 hexadecimal digits, without blanks",
+                "wrong-format",
+            )
+        )
     keys = ("name", "url", "file", "checksum")
     for where, source in sources.items():
         unknown_keys = [] if where == "source" else [key for key in source if key not in keys]
-        errors += [f"elasticsearch_{where}: unknown key {suggest(key, keys)}" for key in unknown_keys]
+        errors += [
+            ErrorMessage(f"elasticsearch_{where}: unknown key {suggest(key, keys)}", "unknown-key")
+            for key in unknown_keys
+        ]
         if ("url" in source) == ("file" in source) or not (source.get("url") or source.get("file")):
-            errors.append(f"elasticsearch_{where} needs either url or file")
+            errors.append(ErrorMessage(f"elasticsearch_{where} needs either url or file", "missing"))
         if not _CHECKSUM.fullmatch(_to_text(source.get("checksum"))):
-            errors.append(f"elasticsearch_{where} needs a checksum such as sha512:… with hexadecimal digits")
+            errors.append(
+                ErrorMessage(
+                    f"elasticsearch_{where} needs a checksum such as sha512:… with hexadecimal digits", "wrong-format"
+                )
+            )
     return errors
 
 
 def _check_tls_keys(variable: str, tls: TlsOptions) -> list[str]:
     """Return the errors in the combination of PEM files, PKCS#12 files and passwords."""
     keys = {key for key, value in tls.items() if value}
-    errors = []
+    errors: list[str] = []
     if keys & {"cert_file", "key_file", "keystore_file"} not in ({"cert_file", "key_file"}, {"keystore_file"}):
-        errors.append(f"{variable} needs cert_file and key_file (PEM), or only keystore_file (PKCS#12)")
+        errors.append(
+            ErrorMessage(f"{variable} needs cert_file and key_file (PEM), or only keystore_file (PKCS#12)", "missing")
+        )
     if {"ca_file", "truststore_file"} <= keys:
-        errors.append(f"{variable} has ca_file and truststore_file. Remove one of them")
+        errors.append(ErrorMessage(f"{variable} has ca_file and truststore_file. Remove one of them", "conflict"))
     return errors + [
-        f"{variable} has {store}_password, but no {store}_file. Add the file, or remove the password"
+        ErrorMessage(
+            f"{variable} has {store}_password, but no {store}_file. Add the file, or remove the password", "missing"
+        )
         for store in ("keystore", "truststore")
         if f"{store}_password" in keys and f"{store}_file" not in keys
     ]
 
 
 def _check_security(variables: Variables) -> list[str]:
-    errors = []
+    errors: list[str] = []
     directory = variables["config_dir"]
     is_enabled = variables["security_enabled"]
     for key in ("transport_tls", "http_tls"):
         errors += _check_tls_keys(f"elasticsearch_{key}", variables[key]) if variables[key] else []
         errors += [
-            f"elasticsearch_{key}: {option} is {path}, has to be in {directory}: the server reads it nowhere else"
+            ErrorMessage(
+                f"elasticsearch_{key}: {option} is {path}, has to be in {directory}: the server reads it nowhere else",
+                "wrong-format",
+            )
             for option, path in variables[key].items()
             if option.endswith("_file") and path and not posixpath.normpath(path).startswith(f"{directory}/")
         ]
     if variables["certificate_names"] and variables["transport_tls"] and not variables["ca_dir"]:
-        errors.append("elasticsearch_certificate_names needs elasticsearch_ca_dir")
+        errors.append(ErrorMessage("elasticsearch_certificate_names needs elasticsearch_ca_dir", "conflict"))
     if str(variables["config"].get(SECURITY, is_enabled)).lower() != str(is_enabled).lower():
-        errors.append(f"elasticsearch_config: remove {SECURITY}, and set elasticsearch_security_enabled")
+        errors.append(
+            ErrorMessage(f"elasticsearch_config: remove {SECURITY}, and set elasticsearch_security_enabled", "conflict")
+        )
     if is_enabled is False:
         keys = [key for key in _NEED_SECURITY if variables[key]]
-        return errors + [f"elasticsearch_{key} needs elasticsearch_security_enabled" for key in keys]
+        return errors + [
+            ErrorMessage(f"elasticsearch_{key} needs elasticsearch_security_enabled", "conflict") for key in keys
+        ]
     if variables["ca_dir"] and not variables["ca_dir"].startswith("/"):
-        errors.append("elasticsearch_ca_dir must be an absolute path, for example below inventory_dir")
+        errors.append(
+            ErrorMessage(
+                "elasticsearch_ca_dir must be an absolute path, for example below inventory_dir", "wrong-format"
+            )
+        )
     if is_enabled and not variables["password"] and variables["user"] != FIRST_USER:
-        errors.append(f"elasticsearch_password is empty. The role needs it to log in as {variables['user']}")
+        errors.append(
+            ErrorMessage(
+                f"elasticsearch_password is empty. The role needs it to log in as {variables['user']}", "missing"
+            )
+        )
     return errors + check_users(variables["users"], variables["user"])

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Optional
 
-from ....pipeline.errors import raise_errors
+from ....pipeline.errors import ErrorMessage, raise_errors
 from ..types import ElasticsearchCluster, Params, State
 from .files import has_security
 from .generated import BOOTSTRAP_PASSWORD, FIRST_USER, TLS_FILES, Generation, locate_copy
@@ -53,7 +53,10 @@ def choose_security(params: Params, reference: Optional[State]) -> bool:
         return params["security_enabled"]
     if reference is None or _is_secured(reference):
         return True
-    raise_errors(f"elasticsearch_{key} needs elasticsearch_security_enabled" for key in params["security_variables"])
+    raise_errors(
+        ErrorMessage(f"elasticsearch_{key} needs elasticsearch_security_enabled", "conflict")
+        for key in params["security_variables"]
+    )
     return False
 
 

@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Mapping
 
-from ....pipeline.errors import ValidationError, find_nearest, suggest
+from ....pipeline.errors import ErrorMessage, ValidationError, find_nearest, suggest
 from ....pipeline.types import Variables
 
 Version = tuple[int, int, int]
@@ -73,13 +73,19 @@ def parse_version(text: str) -> Version:
     """Return ``9.5.3`` as numbers. Raises ValidationError."""
     parts = str(text).split(".")
     if len(parts) != 3 or not all(part.isdigit() for part in parts):
-        raise ValidationError(f"elasticsearch_version is {text!r}, has to be exact, such as 9.5.3")
+        raise ValidationError(
+            ErrorMessage(f"elasticsearch_version is {text!r}, has to be exact, such as 9.5.3", "wrong-format")
+        )
     major, minor, patch = (int(part) for part in parts)
     if not 7 <= major <= 9:
         advice = "Upgrade an older cluster to 7.17 by hand first" if major < 7 else "Update the collection"
         if major <= 3:
             advice = "It does not build OpenSearch"
-        raise ValidationError(f"elasticsearch_version is {text}: this role knows the versions 7 to 9. {advice}")
+        raise ValidationError(
+            ErrorMessage(
+                f"elasticsearch_version is {text}: this role knows the versions 7 to 9. {advice}", "unsupported"
+            )
+        )
     return major, minor, patch
 
 
@@ -96,38 +102,58 @@ def _strip_punctuation(text: str) -> str:
 
 def check_extra_settings(config: Variables) -> list[str]:
     """Return an error for each setting that does not belong into elasticsearch_config."""
-    errors = []
+    errors: list[str] = []
     unpunctuated = {_strip_punctuation(name): name for name in [*MANAGED, *REMOVED]}
     for name in config:
         key = str(name)
         if isinstance(config[name], Mapping):
-            errors.append(f"elasticsearch_config: {key} has settings below it; write each with its whole name, {key}.…")
+            errors.append(
+                ErrorMessage(
+                    f"elasticsearch_config: {key} has settings below it; write each with its whole name, {key}.…",
+                    "wrong-type",
+                )
+            )
         elif key in MANAGED:
-            errors.append(f"elasticsearch_config: {key} is set by the role. Remove it, and set {MANAGED[key]}")
+            errors.append(
+                ErrorMessage(
+                    f"elasticsearch_config: {key} is set by the role. Remove it, and set {MANAGED[key]}", "conflict"
+                )
+            )
         elif key in REMOVED:
-            errors.append(f"elasticsearch_config: {key}: {REMOVED[key]}")
+            errors.append(ErrorMessage(f"elasticsearch_config: {key}: {REMOVED[key]}", "unsupported"))
         elif key.startswith("index."):
             errors.append(
-                f"elasticsearch_config: {key} belongs to an index, not to a node. Put it into an index template"
+                ErrorMessage(
+                    f"elasticsearch_config: {key} belongs to an index, not to a node. Put it into an index template",
+                    "unsupported",
+                )
             )
         elif (root := key.partition(".")[0]) not in ROOTS:
             # plugins have first words of their own: the test start judges those
             suggestion = unpunctuated.get(_strip_punctuation(key)) or find_nearest(root, ROOTS, cutoff=0.8)
-            errors += (
-                [f"elasticsearch_config: unknown setting {key}; did you mean {suggestion!r}?"] if suggestion else []
-            )
+            if suggestion:
+                errors.append(
+                    ErrorMessage(
+                        f"elasticsearch_config: unknown setting {key}; did you mean {suggestion!r}?", "unknown-key"
+                    )
+                )
     return errors
 
 
-def check_roles(roles: Iterable[str], version: Version) -> list[str]:
+def check_roles(roles: Iterable[str], version: Version) -> list[ErrorMessage]:
     """Return an error for each role that a node of this version cannot have."""
     names = [str(role) for role in roles]
-    errors = [f"unknown role {suggest(role, sorted(NODE_ROLES))}" for role in names if role not in NODE_ROLES]
+    errors = [
+        ErrorMessage(f"unknown role {suggest(role, sorted(NODE_ROLES))}", "unknown-value")
+        for role in names
+        if role not in NODE_ROLES
+    ]
     if "voting_only" in names and "master" not in names:
-        errors.append("the node role voting_only needs 'master' beside it. Add 'master'")
+        errors.append(ErrorMessage("the node role voting_only needs 'master' beside it. Add 'master'", "conflict"))
     if version < (7, 9, 0):
+        name = ".".join(map(str, version))
         newer = sorted(set(names) & NODE_ROLES - {"master", "data", "ingest", "voting_only", "ml"})
         errors += [
-            f"version {'.'.join(map(str, version))} has no role {role!r}. Remove it, or upgrade" for role in newer
+            ErrorMessage(f"version {name} has no role {role!r}. Remove it, or upgrade", "unsupported") for role in newer
         ]
     return errors

@@ -39,7 +39,7 @@ FOR_CLIENTS = (
 )
 #: The settings by which the modules find the node and its data.
 READ_ON_NODE = (*SHARED, *HTTP_HOSTS, *TRANSPORT_PORTS, HTTP_TLS, HTTP_CA, "http.port", "path.data", "node.roles")
-#: The default roles that plan and rules look at. Version 2.0.0 of the collection gave a node only these.
+#: The default roles that plan and rules look at.
 BASIC_ROLES = ("master", "data", "ingest")
 _MILLISECONDS = {"ms": 1, "s": 1000, "m": 60000}
 

@@ -9,7 +9,7 @@ from typing import NamedTuple, Optional
 
 from ....host.files import hash_file
 from ....host.git import is_ignored_by_git
-from ....pipeline.errors import ValidationError, group_by_message, raise_errors
+from ....pipeline.errors import ErrorMessage, ValidationError, group_by_message, raise_errors
 from ....pipeline.variables.controller import check_lasting, check_readable, check_writable
 from ..types import ClusterNode, ElasticsearchCluster, Params, State, Values
 from . import certificate, protection
@@ -144,7 +144,9 @@ def _compute_host_values(cluster: ElasticsearchCluster, host: str, shared: _Shar
     memory = state["memory"]
     raise_errors(check_foreign(params, state))
     if not params["version"]:
-        raise ValidationError("elasticsearch_version is not set. Set it to an exact version, such as 9.5.3")
+        raise ValidationError(
+            ErrorMessage("elasticsearch_version is not set. Set it to an exact version, such as 9.5.3", "missing")
+        )
     address = resolve_address(host, "address", params["address"], state)
     transport_address = resolve_address(host, "transport_address", params["transport_address"], state)
     bind = list_bind_addresses(params["bind"], params["address"], address)

@@ -7,12 +7,14 @@ from __future__ import annotations
 import re
 import time
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from ....pipeline.errors import ValidationError, raise_errors, shorten_reasons, suggest
-from ....pipeline.plan import Plan, Step
-from ....pipeline.types import Arguments
+from ....pipeline.plan import Plan, Row, Step
 from ..change.gates import select_checks, warn_of_unchecked_room
+from ..change.phases import Phase, SnapshotTask
+from ..change.steps import build_login
 from ..config.selection import (
     describe_left_out,
     format_names,
@@ -54,9 +56,9 @@ def plan_backup(cluster: ElasticsearchCluster) -> Plan:
     raise_errors(_list_unwritable(cluster, repository))
     patterns = cluster.shared_params["snapshot_indices"]
     reason = f"of the indices and data streams {', '.join(patterns)}"
+    row = Row("cluster", f"take a snapshot into {repository}", reason)
     return Plan(
-        steps=[Step("cluster", f"take a snapshot into {repository}", reason)],
-        details=_build_details(cluster, location, "taken", name, patterns),
+        steps=_build_steps(cluster, location, [row], state="taken", name=name, indices=patterns),
         ends_with_health=False,
         outcome=f"{describe_left_out(location.contents['indices'], patterns)}\n"
         f"To test this backup: steadfast.ha.elasticsearch_restore_drill -e ha_backup={repository}",
@@ -69,10 +71,10 @@ def plan_restore_drill(cluster: ElasticsearchCluster) -> Plan:
     snapshot = _find_snapshot(location)
     label = f"{location.repository}/{snapshot['snapshot']}"
     patterns = cluster.shared_params["snapshot_indices"]
+    row = Row("cluster", f"restore {label} under other names, and remove it", "a test")
     return Plan(
         report=_describe_snapshot(location, snapshot),
-        steps=[Step("cluster", f"restore {label} under other names, and remove it", "a test")],
-        details=_build_details(cluster, location, "proven", snapshot["snapshot"], patterns),
+        steps=_build_steps(cluster, location, [row], state="proven", name=snapshot["snapshot"], indices=patterns),
         ends_with_health=False,
         warnings=_warn_of_newer(location, snapshot) + warn_of_unchecked_room(cluster),
         outcome=f"{label} can be restored. {describe_left_out(location.contents['indices'], patterns)}",
@@ -107,31 +109,44 @@ def plan_restore(cluster: ElasticsearchCluster) -> Plan:
     if missing := list_missing(snapshot, live, patterns):
         warnings.append(f"{label} lacks {format_names(missing)}, which existed when it was taken")
     loss = "documents written after the snapshot are lost"
+    rows = [Row("cluster", f"restore {name}", "it does not exist") for name in restored]
+    rows += [Row("cluster", f"REPLACE {name}", "it is closed", loss) for name in closed]
     return Plan(
         report=_describe_snapshot(location, snapshot),
-        steps=[
-            *(Step("cluster", f"restore {name}", "it does not exist") for name in restored),
-            *(Step("cluster", f"REPLACE {name}", "it is closed", loss) for name in closed),
-        ],
-        details=_build_details(cluster, location, "restored", snapshot["snapshot"], [*restored, *closed]),
+        steps=_build_steps(
+            cluster, location, rows, state="restored", name=snapshot["snapshot"], indices=[*restored, *closed]
+        ),
         warnings=warnings,
         consent=f"The snapshot replaces the present data of {shorten_reasons(closed)}" if closed else "",
         outcome=f"Restored from {label}: {format_names([*restored, *closed]) or 'nothing'}.",
     )
 
 
-def _build_details(
-    cluster: ElasticsearchCluster, location: _Location, state: str, name: str, indices: Sequence[str]
-) -> Arguments:
-    """Return the arguments of the module elasticsearch_snapshot, and the host that runs it."""
-    return {
-        **select_checks(cluster),
-        "first": location.master,
-        "state": state,
-        "repository": location.repository,
-        "name": name,
-        "indices": indices,
-    }
+def _build_steps(
+    cluster: ElasticsearchCluster,
+    location: _Location,
+    rows: Sequence[Row],
+    *,
+    state: str,
+    name: str,
+    indices: list[str],
+) -> list[Step]:
+    """Return the steps that run the module elasticsearch_snapshot once, on the elected master, for all these rows."""
+    master = cluster.nodes[location.master]
+    arguments = SnapshotTask(
+        state=state,
+        repository=location.repository,
+        name=name,
+        indices=indices,
+        check_disks=select_checks(cluster)["check_disks"],
+        wait=master.params["snapshot_timeout"],
+        login=build_login(master),
+    )
+    if not rows:
+        return []
+    first, *others = [Step(Phase.SNAPSHOT, master.host, row.action, row.reason, row.clients, row.node) for row in rows]
+    # One step is enough to bring the indices, of which there may be thousands.
+    return [replace(first, arguments=arguments), *others]
 
 
 def _locate_backup(cluster: ElasticsearchCluster) -> _Location:

@@ -8,16 +8,18 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
-from ....pipeline.plan import Plan, Step, Turn
+from ....pipeline.plan import Plan, Row, Step, Turn
 from ..change.gates import check_connections, select_checks, warn_of_unchecked_room
+from ..change.phases import Gate, NodeState, Phase, Restart
 from ..change.plan import describe_restart_effect
+from ..change.steps import build_login, choose_via, end_allocation_limit, limit_allocation
 from ..config.schema import to_list
 from ..config.settings import ALLOCATION, EXCLUDED, LIMIT
 from ..config.values import list_roles
 from ..read.members import list_served
 from ..rules.node import check_joined, check_stop, is_needed_for_quorum, list_excluded
 from ..rules.shards import MOVING
-from ..types import ElasticsearchCluster, State
+from ..types import ElasticsearchCluster, ElasticsearchNode, State
 
 _ELECTION = "writes wait for an election"
 
@@ -58,14 +60,15 @@ def plan_drain(cluster: ElasticsearchCluster) -> Plan:
     if not any(role.startswith("data") for other in others for role in roles.get(other, ())):
         errors.append(f"no other node could take the shards of {host}. {advice}")
     raise_errors(errors)
-    steps = []
+    rows = []
     if name not in to_list(view["cluster_settings"].get(EXCLUDED)):
-        steps.append(Step(host, "move its shards to other nodes", "drain"))
+        rows.append(Row(host, "move its shards to other nodes", "drain"))
     if is_voter and name not in view["excluded_voters"]:
-        steps.append(Step(host, "exclude it from voting", "drain", _ELECTION if host == master else "nothing"))
+        rows.append(Row(host, "exclude it from voting", "drain", _ELECTION if host == master else "nothing"))
+    if not rows:
+        rows.append(Row(host, "wait until it has no shards", "after an interrupted drain, some may be on their way"))
     outcome = f"{host} is drained. To end that: steadfast.ha.elasticsearch_undrain -e ha_node={host}"
-    # Also without steps: after an interruption, shards may still be on their way.
-    plan = _plan_node_state(cluster, "idle", [name], [name] if is_voter else [], steps, outcome=outcome)
+    plan = _plan_node_state(cluster, "idle", [name], [name] if is_voter else [], rows, outcome=outcome)
     warnings = warn_of_unchecked_room(cluster)
     if is_voter and len(set(others).intersection(view["eligible"])) < 3:
         warnings.append(f"while {host} is drained, the loss of the elected master stops the cluster")
@@ -76,10 +79,12 @@ def plan_undrain(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan that lets a node take shards and vote again. Raises ValidationError."""
     view = cluster.nodes[find_master(cluster)].state
     host = cluster.request.node
-    name = cluster.nodes[host].state["name"] or cluster.nodes[host].params["node_name"]
-    steps = [Step(host, "let it take shards, and vote", "undrain")] if name in list_excluded(view) else []
+    name = _get_name(cluster.nodes[host])
+    rows = []
+    if name in list_excluded(view):
+        rows.append(Row(host, "let it take shards, and vote", "undrain"))
     voters = [name] if name in view["excluded_voters"] else []
-    return _plan_node_state(cluster, "undrained", [name], voters, steps, outcome=f"{host} is not drained.")
+    return _plan_node_state(cluster, "undrained", [name], voters, rows, outcome=f"{host} is not drained.")
 
 
 def plan_move(cluster: ElasticsearchCluster) -> Plan:
@@ -100,8 +105,8 @@ def plan_move(cluster: ElasticsearchCluster) -> Plan:
     if host == master:
         return Plan(outcome=outcome, expected=_expect_stopped(cluster))
     voters = [other for other in view["eligible"] if other != name and other not in view["excluded_voters"]]
-    steps = [Step(host, "become the elected master", f"{master} is the master now", _ELECTION)]
-    return _plan_node_state(cluster, "elected", [name], voters, steps, outcome=outcome)
+    rows = [Row(host, "become the elected master", f"{master} is the master now", _ELECTION)]
+    return _plan_node_state(cluster, "elected", [name], voters, rows, outcome=outcome)
 
 
 def plan_restart(cluster: ElasticsearchCluster) -> Plan:
@@ -111,7 +116,7 @@ def plan_restart(cluster: ElasticsearchCluster) -> Plan:
     view = states[master]
     leaving = cluster.shared_params["leaving"]
     chosen = [host for host in states if cluster.request.node in ("", host) and host not in leaving]
-    names = {host: states[host]["name"] or cluster.nodes[host].params["node_name"] for host in chosen}
+    names = {host: _get_name(cluster.nodes[host]) for host in chosen}
     hosts = [host for host in chosen if not states[host]["manual_stop"] and states[host]["version"]]
     hosts.sort(key=lambda host: (names[host] in view["members"], names[host] in view["eligible"], host == master))
     size = len(set(cluster.members) - set(leaving))
@@ -125,22 +130,27 @@ def plan_restart(cluster: ElasticsearchCluster) -> Plan:
     needed = [host for host in hosts if is_needed_for_quorum(view, names[host]) or names[host] in view["only_copies"]]
     harmful = needed if is_complete else []
     joined = [host for host, state in states.items() if state["master"]]
-    is_limited = view["cluster_settings"].get(ALLOCATION) == LIMIT
+    steps = []
+    if view["cluster_settings"].get(ALLOCATION) == LIMIT:
+        steps.append(end_allocation_limit(cluster.nodes[master]))
+    for host in hosts:
+        node = cluster.nodes[host]
+        row = Step(Phase.RESTART, host, "restart", "you have asked for it", effects[host], turn=Turn(host))
+        gate = Gate(name=names[host], size=size, needs_copy=checks["needs_copy"])
+        steps.append(limit_allocation(node, row, gate, choose_via(cluster, node, joined)))
+        steps.append(replace(row, arguments=Restart(unit=f"{node.params['service_name']}.service")))
     return Plan(
-        steps=[Step(host, "restart", "you have asked for it", effects[host]) for host in hosts],
-        has_unlisted_work=is_limited,
-        turns=[Turn(host, {host: {"gate": {"name": names[host], "size": size}}}) for host in hosts],
-        details={
-            **checks,
-            "allows_allocation": is_limited,
-            "first": master,
-            "via": {host: next((via for via in joined if via != host), host) for host in hosts},
-        },
+        steps=steps,
         warnings=[f"{host}: {states[host]['manual_stop']}" for host in chosen if states[host]["manual_stop"]],
         expected=_expect_stopped(cluster),
         consent=f"Clients lose service while {', '.join(harmful)} restarts" if harmful else "",
         outcome=f"Restarted: {', '.join(hosts) or 'no node'}.",
     )
+
+
+def _get_name(node: ElasticsearchNode) -> str:
+    """Return the name that a node runs with, or else that of its variable."""
+    return node.state["name"] or node.params["node_name"]
 
 
 def _get_member_name(cluster: ElasticsearchCluster, master: str) -> str:
@@ -158,19 +168,21 @@ def _expect_stopped(cluster: ElasticsearchCluster) -> dict[str, dict[str, list[s
 
 
 def _plan_node_state(
-    cluster: ElasticsearchCluster, state: str, names: list[str], voters: list[str], steps: list[Step], *, outcome: str
+    cluster: ElasticsearchCluster, state: str, names: list[str], voters: list[str], rows: list[Row], *, outcome: str
 ) -> Plan:
-    """Return a plan that runs the module elasticsearch_node with these arguments."""
-    return Plan(
-        steps=steps,
-        has_unlisted_work=True,
-        details={
-            **select_checks(cluster),
-            "first": find_master(cluster),
-            "state": state,
-            "names": names,
-            "voters": voters,
-        },
-        expected=_expect_stopped(cluster),
-        outcome=outcome,
+    """Return a plan that runs the module elasticsearch_node once, on the elected master, for all these rows."""
+    master = cluster.nodes[find_master(cluster)]
+    checks = select_checks(cluster)
+    arguments = NodeState(
+        state=state,
+        names=names,
+        voters=voters,
+        check_disks=checks["check_disks"],
+        needs_copy=checks["needs_copy"],
+        wait=master.params["drain_timeout"],
+        login=build_login(master),
     )
+    steps = [
+        Step(Phase.NODE_STATE, master.host, row.action, row.reason, row.clients, row.node, arguments) for row in rows
+    ]
+    return Plan(steps=steps, expected=_expect_stopped(cluster), outcome=outcome)

@@ -4,14 +4,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ....pipeline.operations.verbs import select_secrets
-from ....pipeline.plan import Plan, Step
+from ....pipeline.plan import Plan, Row, Step
 from ..change.check import is_secured
+from ..change.phases import Password, Phase, RotateCertificates, Stages
 from ..change.secrets import list_copies
+from ..change.steps import describe_certificate
 from ..config.generated import BOOTSTRAP_PASSWORD
 from ..config.values import check_can_sign
-from ..types import ElasticsearchCluster
+from ..types import ElasticsearchCluster, ElasticsearchNode
 from .plans import find_master
 
 _COMMAND = "steadfast.ha.elasticsearch_rotate"
@@ -58,14 +63,46 @@ def plan_rotate(cluster: ElasticsearchCluster) -> Plan:
     if "ca" in names:
         stages, outcome = _choose_ca_stages(cluster, hosts, bundle, has_clients)
     effects = {"switch_ca": f"those without the new {bundle} cannot connect"} if has_clients else {}
+    steps: list[Step] = []
+    plan_stage = _plan_generated_stage if is_generated else _plan_certificate_stage
+    for stage in stages:
+        row = Row(", ".join(hosts), _STAGES[stage], "rotation", effects.get(stage, "nothing"))
+        steps += plan_stage(cluster, hosts, stage, row)
     return Plan(
-        steps=[Step(", ".join(hosts), _STAGES[stage], "rotation", effects.get(stage, "nothing")) for stage in stages],
-        details={"hosts": hosts, "stages": stages, "is_generated": is_generated},
+        steps=steps,
         warnings=[
             f"{host} is absent. When it is back, run steadfast.ha.elasticsearch" for host in params["absent_members"]
         ],
         outcome=outcome,
     )
+
+
+def _plan_certificate_stage(
+    cluster: ElasticsearchCluster, hosts: Sequence[str], stage: str, row: Row
+) -> Iterator[Step]:
+    """Yield the steps of one stage with the CA on the controller."""
+    for host in hosts:
+        arguments: RotateCertificates = {**describe_certificate(cluster.nodes[host]), "stages": [stage]}
+        yield Step(Phase.ROTATE_CERTIFICATES, host, row.action, row.reason, row.clients, row.node, arguments)
+
+
+def _plan_generated_stage(cluster: ElasticsearchCluster, hosts: Sequence[str], stage: str, row: Row) -> Iterator[Step]:
+    """Yield the steps of one stage with generated secrets. The node that makes them may be one that leaves."""
+    source = cluster.nodes[hosts[0]].config["generation"]["source"]
+    step = Step(Phase.GENERATE_ANEW, source, row.action, row.reason, row.clients, row.node)
+    for host in dict.fromkeys([source, *hosts]):
+        yield replace(step, phase=Phase.ROTATE_GENERATED, host=host, arguments=Stages(stages=[stage]))
+    yield step
+    for host in hosts:
+        yield replace(step, phase=Phase.NEW_SECRETS, host=host)
+
+
+def _set_password(node: ElasticsearchNode) -> Step:
+    """Return the step that gives the cluster its new password, and writes it into the keystore of this node."""
+    action = f"set the password of {node.params['user']}"
+    clients = "the former password stops working at once"
+    arguments = Password(former=node.params["former_password"])
+    return Step(Phase.PASSWORD, node.host, action, "rotation", clients, "cluster", arguments)
 
 
 def _check_generated(cluster: ElasticsearchCluster) -> None:
@@ -83,10 +120,10 @@ def _check_own_ca(cluster: ElasticsearchCluster, hosts: list[str]) -> None:
         )
     errors: dict[str, list[str]] = {host: [] for host in hosts}
     for host in hosts:
-        values = cluster.nodes[host].values
-        if set(values["cas"][:1]).isdisjoint(cluster.nodes[host].state["trusted_cas"]):
+        node = cluster.nodes[host]
+        if set(node.values["cas"][:1]).isdisjoint(node.state["trusted_cas"]):
             errors[host].append("does not trust the CA in elasticsearch_ca_dir. Bring back the directory of its CA")
-        if values["lost_names"]:
+        if node.values["lost_names"]:
             errors[host].append("the inventory has other names for its certificate. Run steadfast.ha.elasticsearch")
     raise_errors(group_by_message(errors))
 
@@ -130,12 +167,11 @@ def _plan_generated_password(cluster: ElasticsearchCluster, hosts: list[str]) ->
     _check_generated(cluster)
     user = cluster.shared_params["user"]
     path = cluster.nodes[hosts[0]].state["secrets"]["path"]
+    row = Row(", ".join(hosts), f"write a new password into {path} and the keystore", "rotation")
+    steps = list(_plan_generated_stage(cluster, hosts, "password", row))
+    steps += [_set_password(cluster.nodes[host]) for host in hosts]
     return Plan(
-        steps=[
-            Step(", ".join(hosts), f"write a new password into {path} and the keystore", "rotation"),
-            Step("cluster", f"set the password of {user}", "rotation", "the former password stops working at once"),
-        ],
-        details={"hosts": hosts, "is_generated": True},
+        steps=steps,
         consent=_CONSENT.format(user=user),
         outcome=f"{user} has a new password. To read it, run on a node: sudo grep password {path}",
     )
@@ -144,10 +180,14 @@ def _plan_generated_password(cluster: ElasticsearchCluster, hosts: list[str]) ->
 def _plan_password(cluster: ElasticsearchCluster, master: str, hosts: list[str]) -> Plan:
     user = cluster.shared_params["user"]
     is_pending = cluster.nodes[master].state["has_former_password"]
-    stale = [host for host in hosts if f"keystore: {BOOTSTRAP_PASSWORD}" in cluster.nodes[host].validation["reasons"]]
-    steps = [Step("cluster", f"set the password of {user}", "rotation", "the former password stops working at once")]
-    steps = steps if is_pending else []
-    steps += [Step(host, f"write {BOOTSTRAP_PASSWORD} into the keystore", "rotation") for host in stale]
+    steps = []
+    if is_pending:
+        steps.append(_set_password(cluster.nodes[master]))
+    for node in (cluster.nodes[host] for host in hosts):
+        if f"keystore: {BOOTSTRAP_PASSWORD}" in node.validation["reasons"]:
+            action = f"write {BOOTSTRAP_PASSWORD} into the keystore"
+            arguments = Password(former=node.params["former_password"])
+            steps.append(Step(Phase.PASSWORD, node.host, action, "rotation", arguments=arguments))
     if not steps:
         return Plan(
             outcome="The cluster has the password of the inventory. To change it, put the new one into "
@@ -155,7 +195,6 @@ def _plan_password(cluster: ElasticsearchCluster, master: str, hosts: list[str])
         )
     return Plan(
         steps=steps,
-        details={"hosts": [master, *stale], "is_generated": False},
         consent=_CONSENT.format(user=user) if is_pending else "",
         outcome=f"{user} has the new password. Remove elasticsearch_former_password from the inventory.",
     )
