@@ -10,6 +10,7 @@ from typing import ClassVar, TypedDict
 
 from ..module_utils.pipeline.types import Variables
 from ..module_utils.pipeline.variables.options import Option
+from ..module_utils.systems.keepalived.change.phases import Phase
 from ..module_utils.systems.keepalived.change.synchronized import (
     Clock,
     Timers,
@@ -45,7 +46,8 @@ class ActionModule(StepAction):
     }
 
     def run_step(self) -> Schedule:
-        hosts = [str(host) for host in to_builtin(PLAN.get(self.task_vars)["details"])["reloading"]]
+        own_steps = to_builtin(PLAN.get(self.task_vars)["steps"][self.task_vars["inventory_hostname"]])
+        hosts = [str(host) for host in own_steps[Phase.RELOAD_TOGETHER.key]["hosts"]]
         present = [host for host in hosts if host in self.task_vars["ansible_play_hosts"]]
         if self.arguments["step"] == "clocks":
             now = int(time.time())

@@ -174,6 +174,11 @@ class Group:
             "missing": [],
             "check_packages": [],
             "new_addresses": [],
+            "unit_file_state": "enabled",
+            "is_unit_current": True,
+            "has_disabled_units": False,
+            "obsolete_units": [],
+            "needs_backup": False,
             **self.validations.get(host, {}),
         }
 

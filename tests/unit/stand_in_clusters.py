@@ -79,9 +79,8 @@ def _build_keepalived(_directory: Path, _is_down: bool) -> list[_Node]:
     group = Group(2).start()
     group.states["n1"]["offers"] = [{**heartbeat.OFFER, "name": "web"}]
     cluster = group.build_cluster()
-    change = {**_RELOAD, "needs_backup": False}
     return [
-        _Node(group.variables, state, cluster.nodes[host].validation, change) for host, state in cluster.states.items()
+        _Node(group.variables, state, cluster.nodes[host].validation, _RELOAD) for host, state in cluster.states.items()
     ]
 
 

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from typing import TypedDict
+from typing import Literal, TypedDict
 
 from .plan import BasePhase
 
@@ -12,6 +12,12 @@ from .plan import BasePhase
 class SharedPhase(BasePhase):
     """The phases that several systems have."""
 
+    #: remove_members.yml
+    REMOVE_MEMBERS = "remove_members"
+    #: load.yml, for a daemon that stays stopped
+    READ_UNIT = "read_unit"
+    #: load.yml
+    LOAD = "load"
     #: wait_healthy.yml. Its step has no row.
     WAIT = "wait"
     #: It has no task: its row says what stays as it is.
@@ -22,6 +28,34 @@ class SharedPhase(BasePhase):
     NEXT_ROUND = "next_round"
     #: uninstall.yml
     UNINSTALL = "uninstall"
+
+
+class FormerMember(TypedDict):
+    """A node that the daemons know, and that the new configuration does not have."""
+
+    name: str
+    #: where Ansible reaches it
+    host: str
+    #: 'active' if it is known to run
+    state: str
+
+
+class RemoveMembers(TypedDict):
+    """The arguments of a step that stops the daemon on former members."""
+
+    members: list[FormerMember]
+    service_name: str
+
+
+class Load(TypedDict):
+    """The arguments of a step that starts, restarts or reloads a daemon."""
+
+    service_name: str
+    enabled: bool
+    state: Literal["reloaded", "restarted"]
+    daemon_reload: bool
+    #: how many hosts may do it at the same time; 0 is no limit
+    throttle: int
 
 
 class Wait(TypedDict):

@@ -6,25 +6,25 @@
 - name: Reload systemd without starting the stopped daemon
   ansible.builtin.systemd_service:
     daemon_reload: true
-  when: __cluster_files.validation.action == 'write'
+  when: "'read_unit' in __cluster_steps"
 
+# In the plan: start; restart; reload.
 - name: Start, restart or reload the daemon
-  when: __cluster_files.validation.action not in ['none', 'write']
+  when: "'load' in __cluster_steps"
   block:
     - name: Load the configuration into {{ __cluster_stage.system }}
       ansible.builtin.systemd_service:
-        name: "{{ __cluster_host.params.service_name }}"
-        enabled: "{{ __cluster_host.params.enabled }}"
-        # Also if this run has not written the unit: an interrupted one may have.
-        daemon_reload: "{{ __cluster_files.validation.action != 'reload' or not __cluster_files.validation.is_unit_current | default(false) }}"
-        # Not "started": systemd may be about to restart a crashed daemon with its old unit.
-        state: "{{ (__cluster_files.validation.action == 'reload') | ternary('reloaded', 'restarted') }}"
-      throttle: "{{ (__cluster_files.validation.action == 'start' and __cluster_plan.details.starts_in_order | default(false)) | ternary(1, 0) }}"
+        name: "{{ __cluster_steps.load.service_name }}"
+        enabled: "{{ __cluster_steps.load.enabled }}"
+        daemon_reload: "{{ __cluster_steps.load.daemon_reload }}"
+        state: "{{ __cluster_steps.load.state }}"
+      # Ansible reads this before the condition.
+      throttle: "{{ __cluster_steps.load.throttle | default(0) }}"
       register: __cluster_loaded
   rescue:
     - name: Read the log of the daemon
       ansible.builtin.command:
-        argv: [journalctl, "--unit={{ __cluster_host.params.service_name }}", --lines=20, --no-pager, --output=cat]
+        argv: [journalctl, "--unit={{ __cluster_steps.load.service_name }}", --lines=20, --no-pager, --output=cat]
       register: __cluster_journal
       changed_when: false
       failed_when: false

@@ -2,14 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# For the phase remove_members.
 # See STOP_MARK in host/systemd.py. If the node becomes a member again, that run starts it.
 - name: Record that this run stops former members
   ansible.builtin.file:
-    path: /run/steadfast-stopped-{{ __cluster_host.params.service_name }}.service
+    path: /run/steadfast-stopped-{{ __cluster_steps.remove_members.service_name }}.service
     state: touch
     mode: "0644"
   delegate_to: "{{ item.host }}"
-  loop: "{{ __cluster_plan.details.former_members }}"
+  loop: "{{ __cluster_steps.remove_members.members }}"
   loop_control:
     label: "{{ item.name }}"
   ignore_unreachable: true
@@ -20,11 +21,11 @@
 # Each member runs the task, because with run_once an unreachable node would end the play without a message.
 - name: Stop the daemon on former members
   ansible.builtin.systemd_service:
-    name: "{{ __cluster_host.params.service_name }}"
+    name: "{{ __cluster_steps.remove_members.service_name }}"
     state: stopped
     enabled: false
   delegate_to: "{{ item.host }}"
-  loop: "{{ __cluster_plan.details.former_members }}"
+  loop: "{{ __cluster_steps.remove_members.members }}"
   loop_control:
     label: "{{ item.name }}"
   register: __cluster_stopped
@@ -37,7 +38,7 @@
   vars:
     __cluster_not_stopped: "{{ __cluster_stopped.results | rejectattr('state', 'defined') | map(attribute='item') | list }}"
     __cluster_running: "{{ __cluster_not_stopped | selectattr('state', 'equalto', 'active') | map(attribute='name') | list }}"
-    __cluster_stop_command: systemctl disable --now {{ __cluster_host.params.service_name }}
+    __cluster_stop_command: systemctl disable --now {{ __cluster_steps.remove_members.service_name }}
   when: __cluster_not_stopped | length > 0
   block:
     - name: Fail if a former member still runs
@@ -56,6 +57,4 @@
 
 - name: Remove the secrets from former members
   ansible.builtin.include_tasks: ../../cluster/tasks/remove_secrets.yml
-  vars:
-    cluster_hosts: "{{ __cluster_plan.details.former_members | map(attribute='host') | list }}"
-  when: inventory_hostname == __cluster_plan.hosts[0]
+  when: "'remove_secrets' in __cluster_steps"

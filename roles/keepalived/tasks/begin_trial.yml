@@ -6,6 +6,6 @@
 - name: Record that keepalived has to judge new checks
   steadfast.ha.node_files:
     files:
-      - {path: ["{{ __keepalived_config.trial_file }}"], content: "{{ __keepalived_node.trial_s }} s"}
+      - {path: ["{{ __keepalived_config.trial_file }}"], content: "{{ __cluster_steps.trial.seconds }} s"}
   diff: false
-  when: __keepalived_node.trial_s > 0
+  when: "'trial' in __cluster_steps"

@@ -4,11 +4,13 @@
 
 - name: Stop keepalived on former members
   ansible.builtin.include_tasks: ../../cluster/tasks/remove_members.yml
-  when: __cluster_plan.details.former_members | length > 0
+  when: "'remove_members' in __cluster_steps"
 
 - name: Change all nodes at once, if none runs yet or they have to agree
   ansible.builtin.include_tasks: change_all.yml
-  when: __cluster_plan.details.is_all_at_once
+  when:
+    - __cluster_plan.turns | length == 0
+    - "'write' in __cluster_plan.phases or 'reload_together' in __cluster_plan.phases"
 
 - name: Change one node at a time
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml

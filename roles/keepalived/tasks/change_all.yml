@@ -8,18 +8,16 @@
 - name: Begin the trial of new checks
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/begin_trial.yml"
 
+# In the plan: reload, all at once.
 - name: Reload on all nodes at the same moment
   ansible.builtin.include_tasks: synchronized_reload.yml
-  when: __keepalived_node.action == 'reload'
+  when: "'reload_together' in __cluster_steps"
 
-- name: Start or restart the daemon
-  when: __keepalived_node.action in ['start', 'restart', 'write']
-  block:
-    - name: Write the configuration
-      ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
+- name: Write the configuration
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
 
-    - name: Let keepalived load the new configuration
-      ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"
+- name: Let keepalived load the new configuration
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"
 
 - name: Try the new checks
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/try_checks.yml"

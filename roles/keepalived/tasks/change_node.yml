@@ -16,4 +16,3 @@
 
 - name: Wait until the node is healthy, unless it was stopped by hand
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"
-  when: cluster_turn.expected is defined

@@ -6,8 +6,8 @@
 - name: Install keepalived
   ansible.builtin.include_tasks: ../../cluster/tasks/install_packages.yml
   vars:
-    cluster_packages: "{{ __keepalived_config.packages + __keepalived_node.check_packages }}"
-  when: not __keepalived_node.is_installed
+    cluster_packages: "{{ __cluster_steps.packages.packages }}"
+  when: "'packages' in __cluster_steps"
 
 - name: Test the new files again
   ansible.builtin.include_tasks: ../../cluster/tasks/retest.yml
@@ -16,29 +16,30 @@
     keepalived_listen_seconds: 0
   when: __cluster_plan.retests_after_packages
 
+# In the plan: install support files.
 - name: Install the user and support files
-  when: __keepalived_node.missing | length > 0
+  when: "'support_files' in __cluster_steps"
   block:
     - name: Install the packages that the checks need
       ansible.builtin.include_tasks: ../../cluster/tasks/install_packages.yml
       vars:
-        cluster_packages: "{{ __keepalived_node.check_packages }}"
-      when: __keepalived_node.check_packages | length > 0
+        cluster_packages: "{{ __cluster_steps.check_packages.packages }}"
+      when: "'check_packages' in __cluster_steps"
 
     - name: Create the group of the user that runs checks
       ansible.builtin.group:
-        name: "{{ keepalived_script_user.split() | last }}"
+        name: "{{ __cluster_steps.support_files.group }}"
         system: true
 
     - name: Create the user that runs checks
       ansible.builtin.user:
-        name: "{{ keepalived_script_user.split() | first }}"
-        group: "{{ keepalived_script_user.split() | last }}"
+        name: "{{ __keepalived_config.user }}"
+        group: "{{ __cluster_steps.support_files.group }}"
         system: true
         create_home: false
         home: /nonexistent
         shell: /usr/sbin/nologin
-      when: keepalived_script_user.split() | first != 'root'
+      when: "'user' in __cluster_steps"
 
     - name: Write the check script, its units and the kernel settings
       steadfast.ha.node_files:
@@ -48,17 +49,18 @@
 
     - name: Apply the kernel settings, and create the runtime directory of the checks
       ansible.builtin.shell:
-        cmd: sysctl --ignore --load={{ keepalived_sysctl_path | quote }} && systemd-tmpfiles --create {{ keepalived_tmpfiles_path | quote }}
+        cmd: >-
+          sysctl --ignore --load={{ __cluster_steps.support_files.sysctl_path | quote }}
+          && systemd-tmpfiles --create {{ __cluster_steps.support_files.tmpfiles_path | quote }}
       changed_when: false
 
     - name: Reload systemd, and set whether keepalived starts at boot
       ansible.builtin.systemd_service:
-        name: "{{ keepalived_service_name }}.service"
-        enabled: "{{ omit if __keepalived_config.is_stopped_by_hand else keepalived_enabled }}"
+        name: "{{ __keepalived_config.service_name }}.service"
+        enabled: "{{ omit if __keepalived_config.is_stopped_by_hand else __keepalived_config.enabled }}"
         masked: "{{ omit if __keepalived_config.is_stopped_by_hand else false }}"
         daemon_reload: true
-      # Otherwise the next task reloads systemd.
-      when: __keepalived_node.unit_file_state != keepalived_enabled | bool | ternary('enabled', 'disabled') or not __keepalived_config.restart_units
+      when: "'start_at_boot' in __cluster_steps"
 
     - name: Enable the units that restart a service when its check asks for that
       ansible.builtin.systemd_service:
@@ -66,7 +68,7 @@
         state: started
         enabled: true
         # To enable a unit, systemctl reloads systemd itself.
-        daemon_reload: "{{ item == __keepalived_config.restart_units[0] and not __keepalived_node.has_disabled_units }}"
+        daemon_reload: "{{ item == __keepalived_config.restart_units[0] and not __cluster_steps.support_files.has_disabled_units }}"
       loop: "{{ __keepalived_config.restart_units }}"
 
     - name: Disable the units that restart the services of removed checks
@@ -74,4 +76,4 @@
         name: "{{ item }}"
         state: stopped
         enabled: false
-      loop: "{{ __keepalived_node.obsolete_units }}"
+      loop: "{{ __cluster_steps.support_files.obsolete_units }}"

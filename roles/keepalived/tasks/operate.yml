@@ -6,25 +6,25 @@
 - name: Write the file that drains the node
   steadfast.ha.node_files:
     files:
-      - {path: ["{{ __cluster_host.state.maintenance_file }}"], content: "1\n"}
-  when: __cluster_verb == 'drain' and inventory_hostname == __cluster_plan.details.node
+      - {path: ["{{ __cluster_steps.drain.path }}"], content: "1\n"}
+  when: "'drain' in __cluster_steps"
 
 - name: Remove the file that drains the node
   steadfast.ha.node_files:
     files:
-      - {path: ["{{ __cluster_host.state.maintenance_file }}"], state: absent}
-  when: __cluster_verb == 'undrain' and inventory_hostname == __cluster_plan.details.node
+      - {path: ["{{ __cluster_steps.undrain.path }}"], state: absent}
+  when: "'undrain' in __cluster_steps"
 
 - name: Move the addresses
   ansible.builtin.include_tasks: move.yml
-  when: __cluster_verb == 'move'
+  when: "'wait_for_master' in __cluster_plan.phases"
 
 - name: Restart one node at a time
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
     cluster_turn_file: restart_node.yml
-  when: __cluster_verb == 'restart'
+  when: "'restart' in __cluster_plan.phases"
 
 - name: Load the files with the new password
   ansible.builtin.include_tasks: change.yml
-  when: __cluster_verb == 'rotate'
+  when: "'write' in __cluster_plan.phases or 'reload_together' in __cluster_plan.phases or 'remove_members' in __cluster_plan.phases"

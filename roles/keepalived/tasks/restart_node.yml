@@ -4,8 +4,9 @@
 
 - name: Restart keepalived
   ansible.builtin.systemd_service:
-    name: "{{ keepalived_service_name }}"
+    name: "{{ __keepalived_config.service_name }}"
     state: restarted
+  when: "'restart' in __cluster_steps"
 
 - name: Wait until the node is healthy
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"

@@ -12,8 +12,8 @@
     __keepalived_file: "{{ __keepalived_config.conf.path }}"
     # Takes the new file as its argument.
     __keepalived_load: >-
-      mv {{ now(fmt='--backup=simple --suffix=.%Y-%m-%d@%H:%M:%S~') if __keepalived_node.needs_backup else '' }}
-      "$@" {{ __keepalived_file | quote }} && exec systemctl reload {{ keepalived_service_name | quote }}
+      mv {{ now(fmt='--backup=simple --suffix=.%Y-%m-%d@%H:%M:%S~') if __cluster_steps.reload_together.needs_backup else '' }}
+      "$@" {{ __keepalived_file | quote }} && exec systemctl reload {{ __keepalived_config.service_name | quote }}
   block:
     - name: Write the new configuration beside the present one
       steadfast.ha.node_files:
@@ -108,7 +108,7 @@
         argv: [systemctl, show, --property=LoadState, --value, "{{ __keepalived_timer }}.timer"]
       register: __keepalived_timer_state
       until: __keepalived_timer_state.stdout == 'not-found'
-      retries: "{{ 30 + __cluster_plan.details.reloading | length }}"
+      retries: "{{ 30 + __cluster_steps.reload_together.hosts | length }}"
       delay: 1
       changed_when: false
 
@@ -124,5 +124,6 @@
         that: __keepalived_is_failed.rc != 0
         fail_msg: >-
           keepalived did not load the change that the other nodes have loaded, so it drops their adverts. See
-          'journalctl -u {{ __keepalived_timer }} -u {{ keepalived_service_name }}' on this node, fix the cause, and reload keepalived at once.
+          'journalctl -u {{ __keepalived_timer }} -u {{ __keepalived_config.service_name }}' on this node, fix the cause,
+          and reload keepalived at once.
         quiet: true

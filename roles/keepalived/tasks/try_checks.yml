@@ -5,12 +5,12 @@
 # After a reload, keepalived reports a changed check as good until it has failed often enough.
 - name: Wait until keepalived has judged the new checks
   ansible.builtin.wait_for:
-    timeout: "{{ __keepalived_node.trial_s }}"
-  when: __keepalived_node.trial_s > 0
+    timeout: "{{ __cluster_steps.trial.seconds }}"
+  when: "'trial' in __cluster_steps"
 
 - name: Record that keepalived has judged the new checks
   steadfast.ha.node_files:
     files:
       - {path: ["{{ __keepalived_config.trial_file }}"], state: absent}
   diff: false
-  when: __keepalived_node.trial_s > 0
+  when: "'trial' in __cluster_steps"

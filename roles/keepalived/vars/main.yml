@@ -5,9 +5,8 @@
 # From the other files of this directory. See docs/distributions.md.
 __keepalived_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('keepalived') }}"
 
-# The results of the steps render and validate. Their keys are in plugins/module_utils/systems/keepalived/types.py.
+# The result of the step render. Its keys are in plugins/module_utils/systems/keepalived/types.py.
 __keepalived_config: "{{ __cluster_files.config }}"
-__keepalived_node: "{{ __cluster_files.validation }}"
 
 # What keepalived needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
 __keepalived_vip_entries: >-

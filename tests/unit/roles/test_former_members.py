@@ -26,12 +26,14 @@ def test_a_node_that_cannot_be_reached(tmp_path: Path, state: str) -> None:
     here = {
         "ansible_connection": "local",
         "__cluster_stage": {"system": "heartbeat"},
-        "__cluster_plan": {
-            "details": {"former_members": [{"name": "gone", "host": "gone", "state": state}]},
-            "footprints": {"stays": {}},
-            "hosts": ["stays"],
+        "__cluster_plan": {"footprints": {"stays": {}}},
+        "__cluster_steps": {
+            "remove_members": {
+                "members": [{"name": "gone", "host": "gone", "state": state}],
+                "service_name": "heartbeat",
+            },
+            "remove_secrets": {"hosts": ["gone"]},
         },
-        "__cluster_host": {"params": {"service_name": "heartbeat"}},
     }
     gone = {"ansible_host": "127.0.0.1", "ansible_port": 1}  # nothing listens there
     (tmp_path / "inventory.json").write_text(json.dumps({"all": {"hosts": {"stays": here, "gone": gone}}}))

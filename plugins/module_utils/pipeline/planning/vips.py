@@ -17,8 +17,6 @@ from ..types import Action
 
 #: node -> the addresses or groups that it holds
 Held = Mapping[str, Sequence[str]]
-#: the reason in the plan for a node that leaves
-FORMER_MEMBER = "it is no longer a member; its secrets are removed, and its software stays"
 
 _READY = "ready to take over"
 _ONLY_ON_PRIMARY = "A check with primary_only keeps the VIP on this node, so choose a quiet time for this run"

@@ -15,7 +15,7 @@ from ...host.network import AddressProbe, Interfaces
 from ...host.packages import OsFamily
 from ...host.start_programs import StartPrograms
 from ...pipeline.rendered_files import RenderedFile
-from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Host
+from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Host, Node
 from .config.routers import Router
 from .config.virtual_servers import RealServer, VirtualServer
 from .config.weights import WeightedCheck
@@ -437,6 +437,7 @@ class Validation(CommonValidation, Change, Files):
 
 
 KeepalivedHost = Host[Params, State, Values]
+KeepalivedNode = Node[Params, State, Values, Config, Validation]
 KeepalivedCluster = Cluster[Params, State, Values, Config, Validation]
 KeepalivedFacts = Facts[Files, State]
 KeepalivedRule = Rule[Files, State]

@@ -164,7 +164,8 @@ class ServingGroup(Group):
                 self.files.update(dict.fromkeys(entry["path"], entry.get("content", "")))
 
     def _replace_node(self, monkeypatch: pytest.MonkeyPatch) -> None:
-        monkeypatch.setattr(validate, "read_text", lambda path: self.files.get(path, ""))
+        for module in (validate, systemd):
+            monkeypatch.setattr(module, "read_text", lambda path: self.files.get(path, ""))
         monkeypatch.setattr(validate, "find_differing", self._find_differing)
         monkeypatch.setattr(validate, "run_config_test", lambda *_arguments: [])
         monkeypatch.setattr(validate, "find_daemon", lambda _path: self.states[self.host]["pid"])
@@ -271,7 +272,7 @@ def test_a_node_that_was_stopped_by_hand_gets_only_its_files(group: ServingGroup
     assert f"n2: {STOP}" in str(group.warnings)
     group.change(priority_step=5)
     assert group.describe_plan() == "n1 reload: nothing; n2 write: nothing"
-    assert list_turn_tasks("keepalived", group.plan())[-1] == ["begin_trial", "write", "load", "try_checks"]
+    assert list_turn_tasks("keepalived", group.plan())[-1] == ["write", "load"]
     group.change(unit_extra="Nice=1")
     assert "no other node is ready to take over" in group.describe_plan()
     group.stop("n1", STOP)

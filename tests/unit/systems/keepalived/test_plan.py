@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 from keepalived_group import VIP, WEB, Group
 from module_utils.pipeline.errors import ValidationError
+from pipeline_run import collect_arguments
 from role_tasks import list_install_tasks, list_tasks
 
 BY_HAND = "vrrp_instance VI_1 {\ninterface eth0\nvirtual_router_id 51\nvirtual_ipaddress {\n192.0.2.100/24\n}\n}\n"
@@ -23,13 +24,12 @@ def test_an_unchanged_group_needs_nothing() -> None:
 def test_new_nodes_start_together_and_are_tested_after_the_installation() -> None:
     group = Group()
     assert group.list_steps() == [("n1", "start"), ("n2", "start"), ("n3", "start")]
-    group.validations["n2"] = {"is_installed": False}
+    group.validations["n2"] = {"is_installed": False, "missing": ["the user"]}
     plan = group.plan()
-    bare = {"is_installed": False, "missing": ["the user"], "check_packages": []}
-    installation = list_install_tasks("keepalived", plan, __keepalived_node=bare)
+    installation = list_install_tasks("keepalived", plan)
     assert installation[:3] == ["install_packages", "retest", "Create the group of the user that runs checks"]
-    assert list_install_tasks("keepalived", plan, __keepalived_node={"is_installed": True, "missing": []}) == ["retest"]
-    assert (list_tasks("keepalived", plan), [step.node for step in plan.package_steps]) == (["change_all"], ["n2"])
+    assert {load["throttle"] for load in collect_arguments(plan, "load").values()} == {1}
+    assert (list_tasks("keepalived", plan), [step.host for step in plan.package_steps]) == (["change_all"], ["n2"])
 
 
 def test_a_reload_goes_through_the_nodes_and_the_master_comes_last() -> None:
@@ -39,9 +39,9 @@ def test_a_reload_goes_through_the_nodes_and_the_master_comes_last() -> None:
     assert [(step.node, step.action, step.clients) for step in plan.rows] == [
         (node, "reload", "nothing") for node in ("n2", "n3", "n1")
     ]
-    assert (list_tasks("keepalived", plan), plan.turns[-1].hosts) == (
+    assert (list_tasks("keepalived", plan), collect_arguments(plan, "wait")["n1"]) == (
         ["rolling"],
-        {"n1": {"expected": {"holds": ["web"]}}},
+        {"expected": {"holds": ["web"]}},
     )
 
 
@@ -76,7 +76,9 @@ def test_a_former_member_is_stopped_before_the_others_forget_it() -> None:
     group = Group().start()
     group.members.remove("n3")
     assert group.list_steps() == [("n3", "stop keepalived"), ("n2", "reload"), ("n1", "reload")]
-    assert group.plan().details["former_members"] == [{"name": "n3", "host": "n3", "state": "unknown"}]
+    removal = {"members": [{"name": "n3", "host": "n3", "state": "unknown"}], "service_name": "keepalived"}
+    assert collect_arguments(group.plan(), "remove_members") == {"n1": removal, "n2": removal}
+    assert collect_arguments(group.plan(), "remove_secrets") == {"n1": {"hosts": ["n3"]}}
 
 
 def test_a_member_that_leaves_is_not_unknown() -> None:
@@ -102,7 +104,9 @@ def test_a_change_of_the_adverts_is_loaded_by_all_at_once() -> None:
     group.restart_reasons["n3"] = ["x"]
     assert "Make them in two runs" in group.get_error()
     plan = group.plan("restarts-all-at-once")
-    assert (list_tasks("keepalived", plan), plan.details["reloading"]) == (["change_all"], ["n2", "n1"])
+    assert list_tasks("keepalived", plan) == ["change_all"]
+    assert collect_arguments(plan, "reload_together")["n1"]["hosts"] == ["n2", "n1"]
+    assert list(collect_arguments(plan, "load")) == ["n3"]
 
 
 def test_a_consent_waves_nothing_else_through() -> None:
@@ -268,3 +272,28 @@ def test_a_new_name_does_not_hide_a_change_that_gives_two_masters(text: str, ins
 def test_a_renamed_instance_moves_and_does_not_end() -> None:
     last = build_by_hand(BY_HAND).plan().rows[-1]
     assert (last.reason, last.clients) == ("VI_1 is renamed", "VI_1 moves")
+
+
+@pytest.mark.parametrize(
+    ("variables", "members", "restarting"),
+    [
+        ({"priority_step": 5}, ["n1", "n2", "n3"], []),
+        ({"instances": [{**WEB, "garp": {"master_refresh": 5}}]}, ["n1", "n2", "n3"], ["n1", "n3"]),
+        ({}, ["n1", "n2", "n3", "n4"], []),
+    ],
+    ids=["reload", "reload and restart", "new node"],
+)
+def test_the_plan_after_its_first_step_is_the_rest(
+    variables: dict[str, Any], members: list[str], restarting: list[str]
+) -> None:
+    group = Group().start()
+    group.members = members
+    group.set_variables(**variables)
+    group.restart_reasons = {host: ["x"] for host in restarting}
+    rows = group.plan().rows
+    assert [row.node for row in sorted(rows, key=lambda row: row.node)] == members
+    while rows:
+        host = rows.pop(0).node
+        group.run_file(host, group.render(host))
+        group.restart_reasons.pop(host, None)
+        assert group.plan().rows == rows

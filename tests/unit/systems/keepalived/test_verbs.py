@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import pytest
 from keepalived_group import VIP, WEB, Group
+from pipeline_run import collect_arguments, list_turns
 from role_tasks import list_tasks, list_turn_tasks
 
 MAIL = {"name": "mail", "virtual_router_id": 52, "addresses": [{"ip": "192.0.2.101"}]}
@@ -24,14 +25,18 @@ def test_a_drained_node_cannot_take_over(verb: str, node: str) -> None:
     assert "keepalived_undrain -e ha_node=n2" in group.get_error(verb=verb, node=node)
 
 
+def list_phases(group: Group, target: str) -> list[tuple[str, str]]:
+    return [(step.phase.key, step.host) for step in group.plan(verb="move", node=target).steps]
+
+
 def test_a_move_ends_its_own_drains_only() -> None:
     group = Group().start()
-    assert group.plan(verb="move", node="n3").details["drained"] == ["n2", "n1"]
+    assert list_phases(group, "n3")[:3] == [("drain_backup", "n2"), ("drain_master", "n1"), ("wait_for_master", "n3")]
     group.states["n2"]["is_in_maintenance"] = True
-    assert group.plan(verb="move", node="n3").details["undrained"] == ["n1"]
-    assert not group.plan(verb="move", node="n1").rows
+    assert list(collect_arguments(group.plan(verb="move", node="n3"), "end_move")) == ["n1"]
+    assert not list_phases(group, "n1")
     group.states["n2"]["is_drained_by_move"] = True
-    assert group.plan(verb="move", node="n1").details == {"node": "n1", "drained": [], "undrained": ["n2"]}
+    assert list_phases(group, "n1") == [("wait_for_master", "n1"), ("end_move", "n2")]
     assert group.plan(verb="drain", node="n2").rows, "the next move would end that drain"
 
 
@@ -47,8 +52,8 @@ def test_a_move_is_refused_if_it_would_not_last_or_would_take_more() -> None:
 def test_a_restart_takes_the_master_last_and_no_stopped_node() -> None:
     group = Group().start()
     group.states["n2"].update(running=False, manual_stop="stopped by hand")
-    assert [turn.name for turn in group.plan(verb="restart").turns] == ["n3", "n1"]
-    assert [turn.name for turn in group.plan(verb="restart", node="n3").turns] == ["n3"]
+    assert list_turns(group.plan(verb="restart")) == ["n3", "n1"]
+    assert list_turns(group.plan(verb="restart", node="n3")) == ["n3"]
 
 
 def test_a_rotation_changes_only_the_password() -> None:

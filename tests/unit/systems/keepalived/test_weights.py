@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from keepalived_group import VIP, WEB, Group, find_block
 from module_utils.pipeline.errors import ValidationError
+from pipeline_run import collect_arguments
 
 #: the key of an instance -> the variable that defines what it tracks, and an entry of that variable
 TRACKED: dict[str, tuple[str, dict[str, Any]]] = {
@@ -79,4 +80,4 @@ def test_the_plan_says_when_a_reload_lets_another_node_preempt(preempt: bool, ef
     group.set_variables(instances=[{**WEB, "preferred": "n2", "preempt": preempt}])
     plan = group.plan()
     assert {step.node: step.clients for step in plan.rows} == {"n1": effect, "n2": "nothing"}
-    assert plan.turns[-1].hosts == {"n1": {"expected": {"holds": holds}}}
+    assert collect_arguments(plan, "wait")["n1"] == {"expected": {"holds": holds}}

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import TypedDict
+from typing import Optional, TypedDict
 
 from ....catalogue.finding import Finding
 from ....catalogue.new_checks import NEW_CHECK_FAILS
@@ -14,15 +14,18 @@ from ....catalogue.rule import Gate
 from ....host.availability import PackageRequest, build_request
 from ....pipeline import endings
 from ....pipeline.errors import shorten_reasons
+from ....pipeline.phases import FormerMember, SharedPhase, Wait
 from ....pipeline.plan import Plan, Step, Turn, add_packages
 from ....pipeline.planning import vips
+from ....pipeline.planning.vip_steps import plan_load, plan_removal
 from ....pipeline.refusal import RefusalError
 from ..config.render import CONF
 from ..config.routers import list_vips
 from ..config.timing import compute_bounds
 from ..rules.runtime import list_ready_nodes, list_replicas
-from ..types import Config, KeepalivedCluster, Params, Validation
+from ..types import Config, KeepalivedCluster, KeepalivedNode, Params, Validation
 from .check import NOT_UNDERSTOOD, check_understood
+from .phases import Packages, Phase, ReloadTogether, SupportFiles, Trial
 
 RESTARTS_ALL = Gate(
     "restarts-all-at-once",
@@ -37,94 +40,131 @@ _KEEP_VALUES = (
 )
 
 
-class FormerMember(TypedDict):
-    """A node that has left the group, as the shared task file remove_members takes it."""
-
-    name: str
-    host: str
-    state: str
-
-
-class Details(TypedDict):
-    """The values that the task files read from the plan."""
-
-    former_members: list[FormerMember]
-    is_all_at_once: bool
-    #: the hosts that reload at the same moment
-    reloading: list[str]
-    #: so that the first member becomes master, not the fastest
-    starts_in_order: bool
-
-
 class ExpectedArguments(TypedDict):
     """Arguments of the module keepalived_info."""
 
     holds: list[str]
 
 
-class TurnArguments(TypedDict):
-    """The values for the task files of one node."""
-
-    expected: ExpectedArguments
-
-
 def plan_change(cluster: KeepalivedCluster) -> Plan:
     """Return the plan. Raises ValidationError with every reason against it."""
-    validations = cluster.validations
+    nodes = cluster.nodes.values()
     new_addresses = vips.check_new_addresses(
         _describe_vip_source(cluster),
-        [probe for validation in validations.values() for probe in validation["new_addresses"]],
-        [state["interfaces"] for state in cluster.states.values()],
+        [probe for node in nodes for probe in node.validation["new_addresses"]],
+        [node.state["interfaces"] for node in nodes],
     )
     interruptions = _check_order(cluster)
-    if any(state["is_foreign"] for state in cluster.states.values()):
+    if any(node.state["is_foreign"] for node in nodes):
         interruptions = [replace(finding, remedy=f"{finding.remedy}. {_KEEP_VALUES}") for finding in interruptions]
     former_members, findings = _find_former_members(cluster)
     findings += [*check_understood(cluster), *new_addresses, *interruptions, *_check_endings(cluster)]
-    is_synchronized = any(validation["synchronized_changes"] for validation in validations.values())
-    is_new = not any(state["pid"] for state in cluster.states.values())
+    is_synchronized = any(node.validation["synchronized_changes"] for node in nodes)
+    is_new = not any(node.state["pid"] for node in nodes)
     is_all_at_once = is_new or is_synchronized or any(_is_for_all_nodes(finding) for finding in interruptions)
-    actions = {host: validation["action"] for host, validation in validations.items()}
+    actions = {node.host: node.validation["action"] for node in nodes}
     order = vips.order_nodes(cluster.members, actions, _get_held_instances(cluster))
     findings += _check_new_checks(cluster, [] if is_all_at_once else order)
     if errors := [*_check_foreign_files(cluster), *_check_drained(cluster)]:
         raise RefusalError(findings, cluster.request.acceptance, errors)
-    packages = {
-        host: cluster.nodes[host].config["packages"] + entry["check_packages"] for host, entry in validations.items()
-    }
-    # Only an installed keepalived can test the configuration.
-    package_steps = [
-        Step(host, "install keepalived", add_packages("it is not installed", packages[host]))
-        for host, validation in validations.items()
-        if not validation["is_installed"]
-    ]
-    install_steps = package_steps + [
-        Step(host, "install support files", shorten_reasons(validation["missing"]))
-        for host, validation in validations.items()
-        if validation["missing"]
-    ]
+
+    steps = [_plan_packages(node) for node in nodes if not node.validation["is_installed"]]
+    for node in nodes:
+        steps += _plan_support_files(node)
+    for name in former_members:
+        member = FormerMember(name=name, host=name, state="unknown")
+        steps += plan_removal(cluster, "keepalived", member, _describe_removal(cluster))
+    changing = [cluster.nodes[host] for host in order]
+    steps += _plan_all_at_once(cluster, changing) if is_all_at_once else _plan_turns(cluster, changing)
     return Plan(
-        install_steps=install_steps,
-        package_steps=package_steps,
-        steps=[
-            *(Step(name, "stop keepalived", vips.FORMER_MEMBER, _describe_removal(cluster)) for name in former_members),
-            *(_describe_step(cluster, host, is_all_at_once) for host in order),
-        ],
-        turns=[] if is_all_at_once else [_build_turn(cluster, host) for host in order],
-        details=Details(
-            former_members=[{"name": name, "host": name, "state": "unknown"} for name in former_members],
-            is_all_at_once=bool(order) and is_all_at_once,
-            reloading=[host for host in order if actions[host] == "reload"],
-            starts_in_order=True,
-        ),
+        steps=steps,
         findings=findings,
-        new_hosts=[host for host, state in cluster.states.items() if not (state["shared_hash"] or state["is_foreign"])],
+        new_hosts=[node.host for node in nodes if not (node.state["shared_hash"] or node.state["is_foreign"])],
+    )
+
+
+def _plan_packages(node: KeepalivedNode) -> Step:
+    """Return the step that installs keepalived. Only then can it test the configuration."""
+    packages = node.config["packages"] + node.validation["check_packages"]
+    reason = add_packages("it is not installed", packages)
+    return Step(Phase.PACKAGES, node.host, "install keepalived", reason, arguments=Packages(packages=packages))
+
+
+def _plan_support_files(node: KeepalivedNode) -> Iterator[Step]:
+    """Yield the steps that install what a running daemon does not notice."""
+    validation = node.validation
+    if not validation["missing"]:
+        return
+    step = Step(Phase.SUPPORT_FILES, node.host, "install support files", shorten_reasons(validation["missing"]))
+    if validation["check_packages"]:
+        yield replace(step, phase=Phase.CHECK_PACKAGES, arguments=Packages(packages=validation["check_packages"]))
+    if node.config["user"] != "root":
+        yield replace(step, phase=Phase.USER)
+    arguments = SupportFiles(
+        group=node.params["script_user"].split()[-1],
+        sysctl_path=node.params["sysctl_path"],
+        tmpfiles_path=node.params["tmpfiles_path"],
+        has_disabled_units=validation["has_disabled_units"],
+        obsolete_units=validation["obsolete_units"],
+    )
+    yield replace(step, arguments=arguments)
+    # It also reloads systemd, unless the task for the units that restart a service does.
+    wanted_state = "enabled" if node.config["enabled"] else "disabled"
+    if validation["unit_file_state"] != wanted_state or not node.config["restart_units"]:
+        yield replace(step, phase=Phase.START_AT_BOOT)
+
+
+def _plan_all_at_once(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode]) -> Iterator[Step]:
+    """Yield the steps of nodes that do not take turns. Those that reload do it at the same moment."""
+    reloading = [node.host for node in changing if node.validation["action"] == "reload"]
+    for node in changing:
+        write = _build_write_step(cluster, node, turn=None)
+        yield from _plan_trial(node, write)
+        if node.host in reloading:
+            arguments = ReloadTogether(hosts=reloading, needs_backup=node.validation["needs_backup"])
+            yield replace(write, phase=Phase.RELOAD_TOGETHER, arguments=arguments)
+        else:
+            yield from _plan_files(node, write)
+
+
+def _plan_turns(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode]) -> Iterator[Step]:
+    """Yield the steps of a rolling change. No turn waits for a daemon that was stopped by hand."""
+    for node in changing:
+        turn = Turn(node.host)
+        write = _build_write_step(cluster, node, turn)
+        yield from _plan_trial(node, write)
+        yield from _plan_files(node, write)
+        if node.validation["action"] != "write":
+            expected = ExpectedArguments(holds=_list_kept_instances(cluster, node))
+            yield Step(SharedPhase.WAIT, node.host, arguments=Wait(expected=expected), turn=turn)
+
+
+def _plan_trial(node: KeepalivedNode, write: Step) -> Iterator[Step]:
+    if seconds := node.validation["trial_s"]:
+        yield replace(write, phase=Phase.TRIAL, arguments=Trial(seconds=seconds))
+
+
+def _plan_files(node: KeepalivedNode, write: Step) -> Iterator[Step]:
+    """Yield the steps that write and load the configuration of one node. All have the words of ``write``."""
+    if node.config["version"]:
+        yield replace(write, phase=Phase.VERSION)
+    if node.validation["needs_backup"]:
+        yield replace(write, phase=Phase.DATED_COPY)
+    yield write
+    yield plan_load(
+        write,
+        node.validation["action"],
+        node.config["service_name"],
+        enabled=node.config["enabled"],
+        is_unit_current=node.validation["is_unit_current"],
+        # So the first member becomes master, and not the fastest.
+        starts_in_order=True,
     )
 
 
 def _describe_vip_source(cluster: KeepalivedCluster) -> str:
     """Return where the user has written the VIPs."""
-    template = next(iter(cluster.configs.values()))["conf"]["template"]
+    template = next(iter(cluster.nodes.values())).config["conf"]["template"]
     return "keepalived_instances" if template == CONF.name else f"keepalived.conf (rendered from {template})"
 
 
@@ -215,20 +255,17 @@ def _check_new_checks(cluster: KeepalivedCluster, turns: Sequence[str]) -> Itera
             continue
         earlier = turns[: turns.index(host)] if host in turns else []
         peers = [peer for peer in cluster.states if peer not in earlier]
-        for name in sorted(
-            set(_list_remaining_instances(cluster, host)).intersection(node.validation["newly_checked"])
-        ):
+        for name in sorted(set(_list_remaining_instances(node)).intersection(node.validation["newly_checked"])):
             if not working - {host}:
                 text = f"{name} gets a new check, and no standby can try it first. If it fails, no node has the VIP"
                 yield NEW_CHECK_FAILS.refuse("", text, "Bring a standby back, or try the check by hand", subject=name)
-            elif failed := [peer for peer in peers if _fails_with_new_checks(cluster, peer, name)]:
+            elif failed := [peer for peer in peers if _fails_with_new_checks(cluster.nodes[peer], name)]:
                 text = f"{name} is in state fault on {', '.join(failed)} with the new checks, and would end on {host}"
                 yield NEW_CHECK_FAILS.refuse("", text, "Correct the check, or repair its service first", subject=name)
 
 
-def _fails_with_new_checks(cluster: KeepalivedCluster, host: str, name: str) -> bool:
-    """A drained node and a replica are in state fault on purpose."""
-    node = cluster.nodes[host]
+def _fails_with_new_checks(node: KeepalivedNode, name: str) -> bool:
+    """Return whether an instance is in state fault with the new checks. A drained node and a replica are on purpose."""
     state = node.state
     is_in_fault = name in state["instances"] and state["instances"][name]["state"] == "fault"
     is_intended = state["is_in_maintenance"] or bool(state["not_primary"])
@@ -237,9 +274,9 @@ def _fails_with_new_checks(cluster: KeepalivedCluster, host: str, name: str) -> 
 
 def _check_order(cluster: KeepalivedCluster) -> list[Finding]:
     """Return why the nodes cannot be changed one at a time, or together by a reload."""
-    validations = cluster.validations
-    running = {host: state for host, state in cluster.states.items() if state["pid"]}
-    risks = dict.fromkeys(risk for validation in validations.values() for risk in validation["split_brain_risks"])
+    nodes = cluster.nodes.values()
+    running = [node for node in nodes if node.state["pid"]]
+    risks = dict.fromkeys(risk for node in nodes for risk in node.validation["split_brain_risks"])
     if risks and len(running) > 1:
         text = (
             "While this change goes through the nodes one at a time, they do not hear each other, and two take the "
@@ -247,8 +284,8 @@ def _check_order(cluster: KeepalivedCluster) -> list[Finding]:
         )
         remedy = "If you accept this, all nodes change at once, with a short interruption"
         return [vips.SPLIT_DURING_CHANGE.refuse("", text, remedy)]
-    restarts = {host: entry["reasons"] for host, entry in validations.items() if entry["action"] == "restart"}
-    synchronized = dict.fromkeys(change for entry in validations.values() for change in entry["synchronized_changes"])
+    restarts = {node.host: node.validation["reasons"] for node in nodes if node.validation["action"] == "restart"}
+    synchronized = dict.fromkeys(change for node in nodes for change in node.validation["synchronized_changes"])
     if synchronized and restarts:
         text = (
             f"All nodes have to load at once, because {'; '.join(synchronized)}. Another part of this change needs "
@@ -268,66 +305,69 @@ def _list_repaired_standbys(cluster: KeepalivedCluster) -> list[str]:
     ]
 
 
-def _list_remaining_instances(cluster: KeepalivedCluster, host: str) -> list[str]:
+def _list_remaining_instances(node: KeepalivedNode) -> list[str]:
     """Return the instances that a node is master of, and that its new configuration still has."""
-    node = cluster.nodes[host]
     names = [router["name"] for router in node.validation["routers"]]
     return [name for name in node.state["held_here"] if name in names]
 
 
-def _list_preempted_instances(cluster: KeepalivedCluster, host: str) -> list[str]:
+def _list_ready_peers(cluster: KeepalivedCluster, node: KeepalivedNode) -> list[KeepalivedNode]:
+    """Return the other nodes that could take over."""
+    return [cluster.nodes[host] for host in list_ready_nodes(cluster.states) if host != node.host]
+
+
+def _list_preempted_instances(cluster: KeepalivedCluster, node: KeepalivedNode) -> list[str]:
     """Return the instances that a node is master of, and that another node takes when all run the new files."""
     priorities: dict[str, dict[str, int]] = {}
-    for node, member in cluster.nodes.items():
+    for member in cluster.nodes.values():
         for router in member.validation["routers"]:
             instance = member.state["instances"].get(router["name"])
-            if instance and instance["state"] != "fault" and (node == host or router["preempts"]):
+            if instance and instance["state"] != "fault" and (member.host == node.host or router["preempts"]):
                 check_weights = instance["effective_priority"] - instance["priority"]
-                priorities.setdefault(router["name"], {})[node] = router["priority"] + check_weights
+                priorities.setdefault(router["name"], {})[member.host] = router["priority"] + check_weights
     return [
-        name
-        for name in _list_remaining_instances(cluster, host)
-        if priorities[name][host] < max(priorities[name].values())
+        name for name in _list_remaining_instances(node) if priorities[name][node.host] < max(priorities[name].values())
     ]
 
 
-def _list_briefly_preempted_instances(cluster: KeepalivedCluster, host: str) -> list[str]:
+def _list_briefly_preempted_instances(cluster: KeepalivedCluster, node: KeepalivedNode) -> list[str]:
     """Return the instances of a master that a backup takes with its new priority, before the master has its own."""
-    instances = cluster.nodes[host].state["instances"]
+    instances = node.state["instances"]
     return [
         name
-        for name in _list_remaining_instances(cluster, host)
+        for name in _list_remaining_instances(node)
         if any(
             router["name"] == name
             and router["preempts"]
             and router["priority"] > instances[name]["priority"] >= old["priority"]
-            for node in list_ready_nodes(cluster.states)
-            if node != host and (old := cluster.nodes[node].state["instances"].get(name))
-            for router in cluster.nodes[node].validation["routers"]
+            for peer in _list_ready_peers(cluster, node)
+            if (old := peer.state["instances"].get(name))
+            for router in peer.validation["routers"]
         )
     ]
 
 
-def _list_instances_taken_at_start(cluster: KeepalivedCluster, host: str) -> list[str]:
+def _list_instances_taken_at_start(cluster: KeepalivedCluster, node: KeepalivedNode) -> list[str]:
     """Return the instances that a starting node takes from their masters."""
+    if node.state["is_in_maintenance"]:
+        return []
     masters = {
         router["name"]: router["priority"]
         for member in cluster.nodes.values()
         for router in member.validation["routers"]
         if router["name"] in member.state["held_here"]
     }
-    routers = [] if cluster.nodes[host].state["is_in_maintenance"] else cluster.nodes[host].validation["routers"]
     return [
         router["name"]
-        for router in routers
+        for router in node.validation["routers"]
         if router["preempts"] and router["priority"] > masters.get(router["name"], 255)
     ]
 
 
-def _list_returning_instances(cluster: KeepalivedCluster, host: str, names: Sequence[str]) -> list[str]:
+def _list_returning_instances(cluster: KeepalivedCluster, node: KeepalivedNode, names: Sequence[str]) -> list[str]:
     """Return those of these instances that a node takes back when it has restarted."""
-    preempted = _list_preempted_instances(cluster, host)
-    routers = [router for router in cluster.nodes[host].validation["routers"] if router["name"] in names]
+    preempted = _list_preempted_instances(cluster, node)
+    routers = [router for router in node.validation["routers"] if router["name"] in names]
     return [
         router["name"]
         for router in routers
@@ -335,9 +375,9 @@ def _list_returning_instances(cluster: KeepalivedCluster, host: str, names: Sequ
         and router["name"] not in preempted
         and all(
             other["priority"] < router["priority"]
-            for node in list_ready_nodes(cluster.states)
-            for other in cluster.nodes[node].validation["routers"]
-            if node != host and other["name"] == router["name"]
+            for peer in _list_ready_peers(cluster, node)
+            for other in peer.validation["routers"]
+            if other["name"] == router["name"]
         )
     ]
 
@@ -354,34 +394,29 @@ def _describe_removal(cluster: KeepalivedCluster) -> str:
     return "; ".join(f"{', '.join(names)} {effect}" for effect, names in effects.items()) or "nothing"
 
 
-def _build_turn(cluster: KeepalivedCluster, host: str) -> Turn:
-    """Return one node's part of a rolling change. A reload must not move an address, unless that is planned."""
-    if cluster.nodes[host].validation["action"] == "write":
-        return Turn(host, {host: {}})
-    remaining_instances = (
-        _list_remaining_instances(cluster, host) if cluster.nodes[host].validation["action"] == "reload" else []
-    )
-    holds = [
-        name
-        for name in remaining_instances
-        if name not in (*_list_preempted_instances(cluster, host), *_list_briefly_preempted_instances(cluster, host))
-    ]
-    return Turn(host, {host: TurnArguments(expected={"holds": holds})})
+def _list_kept_instances(cluster: KeepalivedCluster, node: KeepalivedNode) -> list[str]:
+    """Return the instances that a node has to hold after its turn. A reload moves none, unless that is planned."""
+    if node.validation["action"] != "reload":
+        return []
+    moving = [*_list_preempted_instances(cluster, node), *_list_briefly_preempted_instances(cluster, node)]
+    return [name for name in _list_remaining_instances(node) if name not in moving]
 
 
-def _describe_step(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) -> Step:
-    validation = cluster.nodes[host].validation
-    action = validation["action"]
+def _build_write_step(cluster: KeepalivedCluster, node: KeepalivedNode, turn: Optional[Turn]) -> Step:
+    """Return the step that has the row of a changing node. Without a turn, all nodes change at once."""
+    action = node.validation["action"]
+    is_all_at_once = turn is None
     title = f"{action}, all at once" if is_all_at_once and action in ("reload", "restart") else action
-    return Step(host, title, shorten_reasons(validation["reasons"]), _describe_effect(cluster, host, is_all_at_once))
+    clients = _describe_effect(cluster, node, is_all_at_once)
+    return Step(Phase.WRITE, node.host, title, shorten_reasons(node.validation["reasons"]), clients, turn=turn)
 
 
-def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool) -> str:
+def _describe_effect(cluster: KeepalivedCluster, node: KeepalivedNode, is_all_at_once: bool) -> str:
     """Return what clients will notice."""
-    state = cluster.nodes[host].state
-    validation = cluster.nodes[host].validation
+    state = node.state
+    validation = node.validation
     held = state["held_here"]
-    remaining_instances = _list_remaining_instances(cluster, host)
+    remaining_instances = _list_remaining_instances(node)
     new_vips = set(list_vips(validation["routers"]))
     ending = [
         name
@@ -398,11 +433,11 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
     released = held if validation["action"] == "restart" else validation["regrouped"]
     moving = [name for name in held if name in released and name not in ending]
     if moving:
-        is_interrupted = is_all_at_once or not set(list_ready_nodes(cluster.states)) - {host}
+        is_interrupted = is_all_at_once or not _list_ready_peers(cluster, node)
         bounds = [
             compute_bounds(router["advert_int"], router["version"], router["priority"])
-            for node in cluster.nodes.values()
-            for router in node.validation["routers"]
+            for member in cluster.nodes.values()
+            for router in member.validation["routers"]
             if router["name"] in remaining_instances
         ]
         longest_ms = max(
@@ -410,20 +445,20 @@ def _describe_effect(cluster: KeepalivedCluster, host: str, is_all_at_once: bool
         )
         duration = f", up to {longest_ms / 1000:.1f} s" if longest_ms else ""
         effects.append(f"{', '.join(moving)} {'interrupted' if is_interrupted else 'moves'}{duration}")
-        if not is_interrupted and (returning := _list_returning_instances(cluster, host, moving)):
+        if not is_interrupted and (returning := _list_returning_instances(cluster, node, moving)):
             effects[-1] += f", then {', '.join(returning)} moves back"
-    elif preempted := _list_preempted_instances(cluster, host):
+    elif preempted := _list_preempted_instances(cluster, node):
         effects.append(f"{', '.join(preempted)} moves")
-    elif not is_all_at_once and (overtaken := _list_briefly_preempted_instances(cluster, host)):
+    elif not is_all_at_once and (overtaken := _list_briefly_preempted_instances(cluster, node)):
         effects.append(f"{', '.join(overtaken)} moves, and may come back")
-    elif validation["action"] == "start" and (taken := _list_instances_taken_at_start(cluster, host)):
+    elif validation["action"] == "start" and (taken := _list_instances_taken_at_start(cluster, node)):
         effects.append(f"{', '.join(taken)} moves")
     if checked := [name for name in remaining_instances if name in validation["newly_checked"]]:
         weighted = {check["instance"] for check in validation["weighted_checks"]}
-        if overtakable := [name for name in checked if name in weighted and len(cluster.states) > 1]:
+        if overtakable := [name for name in checked if name in weighted and len(cluster.nodes) > 1]:
             effects.append(f"{', '.join(overtakable)} may move and come back, because a check has a weight")
         # A node that is ready has passed the new check in its turn, which comes first.
-        has_standby = set(list_ready_nodes(cluster.states)) - {host} and not is_all_at_once
+        has_standby = _list_ready_peers(cluster, node) and not is_all_at_once
         effects.append(f"{', '.join(checked)} {'moves' if has_standby else 'ends'} if its new check fails")
     return "; ".join(effects) or "nothing"
 
