@@ -24,12 +24,13 @@ _PER_NODE = (
     "media", "logging", "env", "respawns", "realtime", "rtprio", "watchdog", "fences", "serials", "health_checks",
     "cloud_commands",
 )  # fmt: skip
-#: left out while they have their default, so that the checksums stay those of 2.0.0
-_NEWER = (
+#: Left out while they have their default. In an upgrade, daemons of two versions compare their checksums, so add
+#: each new setting here, and remove none.
+_OPTIONAL = (
     "take_used_addresses", "resource_timeout_ms", "watchdog", "fences", "serials", "monitor_interval_ms",
     "service_restarts", "reset_on_stop_failure", "network_answers_arp", "health_checks", "cloud_commands",
 )  # fmt: skip
-NEWER_SHARED_SETTINGS = tuple(name for name in _NEWER if name not in _PER_NODE)
+OPTIONAL_SHARED_SETTINGS = tuple(name for name in _OPTIONAL if name not in _PER_NODE)
 
 
 def hash_configuration(configuration: Configuration) -> str:
@@ -71,7 +72,7 @@ def _hash_json(normalized: Mapping[str, Any]) -> str:
 def _normalize_configuration(configuration: Configuration) -> dict[str, Any]:
     settings = _to_json_value(configuration.settings)
     del settings["parameters"]  # the same values again, as they were spelt
-    for name in _NEWER:
+    for name in _OPTIONAL:
         if getattr(configuration.settings, name) == getattr(Settings, name):
             del settings[name]
     for client in settings["respawns"]:

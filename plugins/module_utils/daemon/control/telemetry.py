@@ -124,7 +124,7 @@ class Telemetry:
             "started_unix_ms": self._started_ms,
             "status": status,
             "traffic": traffic,
-            # The metrics exporter of 2.0.0 reads this key, also during an upgrade.
+            # Do not rename a key: in an upgrade, the former metrics exporter reads the new daemon.
             "tally": self._stats.snapshot(self._loop.now()),
             "hooks": {**self._notifications.counts, "waiting": self._notifications.count_queued()},
             "times_ms": {

@@ -36,9 +36,7 @@ def find_sources() -> Sources:
     """Return the files of the daemon. Raises FileNotFoundError."""
     # hbctl loads a command when it is called.
     paths = [path.relative_to(_DIRECTORY).with_suffix("") for path in _DIRECTORY.glob("daemon/cli/**/[a-z]*.py")]
-    sources = collect_sources("daemon.hbctl", "trust.approval", *(".".join(path.parts) for path in paths))
-    # Until its restart, a daemon of 2.0.0 starts its helpers as heartbeat.hbctl.
-    return {**sources, "heartbeat/__init__.py": b"", "heartbeat/hbctl.py": sources["__main__.py"]}
+    return collect_sources("daemon.hbctl", "trust.approval", *(".".join(path.parts) for path in paths))
 
 
 def build_zipapp(sources: Sources) -> Zipapp:

@@ -18,7 +18,7 @@ from ....catalogue.rules.configs import CONFIG_INVALID
 from ....daemon.config.authkeys import parse_authkeys
 from ....daemon.config.diagnostics import Diagnostic
 from ....daemon.config.directives import DIRECTIVES, Effect
-from ....daemon.config.fingerprint import NEWER_SHARED_SETTINGS, select_cluster_settings
+from ....daemon.config.fingerprint import OPTIONAL_SHARED_SETTINGS, select_cluster_settings
 from ....daemon.config.load import LoadResult
 from ....daemon.config.model import Bcast, Configuration, KeyRing, Mcast, Settings, Ucast
 from ....host.files import FileEntry, read_text
@@ -164,7 +164,7 @@ def _describe_shared(
     """Return what has to be equal on all nodes, as parsed. Links, logging and fence devices may differ."""
     selected = select_cluster_settings(configuration)
     # The checksum leaves out newer settings that have their default.
-    settings = {**{name: getattr(Settings, name) for name in NEWER_SHARED_SETTINGS}, **selected["settings"]}
+    settings = {**{name: getattr(Settings, name) for name in OPTIONAL_SHARED_SETTINGS}, **selected["settings"]}
     settings["ports"] = selected["ports"]
     deadtime_ms = settings["deadtime_ms"]
     # What only follows from another setting is no second difference.

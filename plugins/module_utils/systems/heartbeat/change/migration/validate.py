@@ -108,7 +108,7 @@ def _list_leftovers(config: Config) -> list[str]:
     """Return our programs and their state, and the directories that have nothing else in them."""
     paths = (config["zipapp_path"], config["hbctl_path"], *linux_ha.OUR_STATE)
     programs = [path for path in paths if os.path.exists(path)]
-    programs += sorted(glob.glob(f"{linux_ha.OUR_BYTECODE}/heartbeat.*"))
+    programs += sorted(glob.glob(f"{linux_ha.OUR_BYTECODE}/*"))
     directories = [linux_ha.OUR_BYTECODE, *(f"{config['config_dir']}/{name}" for name in ("notify.d", "notify"))]
     directories += [path for path in [os.path.dirname(config["zipapp_path"])] if os.path.basename(path) == "steadfast"]
     return programs + [
