@@ -30,7 +30,7 @@ NODE = Inspector(lambda _command: (1, "", ""), "salt")
 _LISTS = (
     "errors", "findings", "reasons", "other_reasons", "missing", "boot_units", "metrics_reasons", "split_brain_risks",
     "removed_addresses", "foreign_files", "new_addresses", "ending_services", "starting_services",
-    "restarted_services", "new_targets",
+    "restarted_services", "new_targets", "stale_metrics",
 )  # fmt: skip
 UNCHANGED = {
     **{name: [] for name in _LISTS},

@@ -6,18 +6,20 @@
 - name: Write authkeys
   steadfast.ha.node_files:
     files:
-      - {path: ["{{ __heartbeat_config.rendered.authkeys.path }}"], content: "{{ cluster_turn.text }}", mode: "0600"}
+      - {path: ["{{ __heartbeat_config.rendered.authkeys.path }}"], content: "{{ __cluster_steps.write_keys.text }}", mode: "0600"}
   diff: false
+  when: "'write_keys' in __cluster_steps"
 
 # Unlike systemctl, hbctl returns only when the daemon has loaded the file.
 - name: Let the daemon load the keys
   steadfast.ha.heartbeat_step:
     step: hbctl
     config:
-      argv: ["{{ heartbeat_python }}", "{{ heartbeat_zipapp_path }}", reload]
-  when: __cluster_host.state.running
+      argv: ["{{ __heartbeat_config.python }}", "{{ __heartbeat_config.zipapp_path }}", reload]
+  when: "'load_keys' in __cluster_steps"
 
 # A daemon signs with another key only after it has heard that its peers have that key.
 - name: Wait for two heartbeats
   ansible.builtin.wait_for:
-    timeout: "{{ cluster_turn.wait }}"
+    timeout: "{{ __cluster_steps.write_keys.wait_s }}"
+  when: "'write_keys' in __cluster_steps"

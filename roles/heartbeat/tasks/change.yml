@@ -4,31 +4,33 @@
 
 - name: Stop heartbeat on former members
   ansible.builtin.include_tasks: ../../cluster/tasks/remove_members.yml
-  when: __cluster_plan.details.former_members | length > 0
+  when: "'remove_members' in __cluster_steps"
 
 - name: Change all nodes at once, if none runs yet or you have accepted that
   ansible.builtin.include_tasks: change_all.yml
-  when: __cluster_plan.details.is_all_at_once
+  when: __cluster_plan.turns | length == 0 and 'write' in __cluster_plan.phases
 
 - name: Change one node at a time
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
     cluster_turn_file: change_node.yml
-  when: __cluster_plan.turns | length > 0 and not __cluster_plan.details.migration
+  when: __cluster_plan.turns | length > 0 and 'migrate_drain' not in __cluster_plan.phases
 
 - name: Migrate one node at a time
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
     cluster_turn_file: migrate_node.yml
-  when: __cluster_plan.turns | length > 0 and __cluster_plan.details.migration | length > 0
+  when: "'migrate_drain' in __cluster_plan.phases"
 
+# In the plan: remove steadfast heartbeat.
 - name: Remove the daemon after a return to Linux-HA
   ansible.builtin.include_tasks: migrate_clean.yml
-  when: __cluster_plan.details.migration == 'back'
+  when: "'migrate_clean' in __cluster_steps"
 
+# In the plan: change metrics.
 - name: Change the service that writes metrics
   ansible.builtin.include_tasks: metrics.yml
-  when: __cluster_plan.details.changes_metrics
+  when: "'metrics' in __cluster_steps"
 
 - name: Finish the change of the firewall
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/close_firewall.yml"

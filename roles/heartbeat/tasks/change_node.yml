@@ -4,7 +4,6 @@
 
 - name: Hand the groups over, if a running daemon has to restart
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/hand_over.yml"
-  when: cluster_turn.hands_over | default(false)
 
 - name: Write the daemon and its files
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/write.yml"
@@ -17,9 +16,8 @@
   steadfast.ha.heartbeat_step:
     step: hbctl
     config:
-      argv: ["{{ heartbeat_python }}", "{{ heartbeat_zipapp_path }}", cleanup]
-  when: cluster_turn.has_failed_groups | default(false)
+      argv: ["{{ __heartbeat_config.python }}", "{{ __heartbeat_config.zipapp_path }}", cleanup]
+  when: "'clear_failures' in __cluster_steps"
 
 - name: Wait until the node is healthy, unless it was stopped by hand
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"
-  when: cluster_turn.expected is defined

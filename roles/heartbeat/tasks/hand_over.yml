@@ -4,4 +4,5 @@
 
 - name: Hand all groups to another node
   steadfast.ha.heartbeat_switch:
-    timeout: "{{ heartbeat_settle_timeout }}"
+    timeout: "{{ __cluster_steps.hand_over.timeout }}"
+  when: "'hand_over' in __cluster_steps"

@@ -3,24 +3,24 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # A running daemon notices nothing of this, and each task may be repeated.
+# In the plan: install support files.
 - name: Install user, support files and tools
-  when: __heartbeat_node.missing | length > 0
+  when: "'support_files' in __cluster_steps"
   block:
     - name: Create the group that may use the control socket
       ansible.builtin.group:
-        name: "{{ heartbeat_client_group }}"
+        name: "{{ __heartbeat_config.group }}"
         system: true
 
     - name: Create the user that runs the 'respawn' programs of ha.cf
       ansible.builtin.user:
-        name: "{{ heartbeat_user }}"
-        group: "{{ heartbeat_client_group }}"
+        name: "{{ __heartbeat_config.user }}"
+        group: "{{ __heartbeat_config.group }}"
         system: true
         create_home: false
         home: /var/lib/heartbeat
         shell: /usr/sbin/nologin
-      # An existing user belongs to a package, and may have running processes.
-      when: ('user ' ~ heartbeat_user) in __heartbeat_node.missing
+      when: "'user' in __cluster_steps"
 
     - name: Write directories, hbctl and notification hooks
       steadfast.ha.node_files:
@@ -32,7 +32,7 @@
       ansible.builtin.systemd_service:
         name: "{{ item }}"
         enabled: false
-      loop: "{{ __heartbeat_node.boot_units }}"
+      loop: "{{ __cluster_steps.support_files.boot_units }}"
 
     - name: Install or remove cl_status and the other tools of Linux-HA
       steadfast.ha.heartbeat_step:

@@ -8,12 +8,12 @@
     name: "{{ item }}"
     state: stopped
     enabled: false
-  loop: "{{ __heartbeat_node.migration.units }}"
+  loop: "{{ __cluster_steps.migrate_back.units }}"
 
 - name: Remove the units of this role
   steadfast.ha.node_files:
     files:
-      - {path: "{{ __heartbeat_node.migration.unit_files }}", state: absent}
+      - {path: "{{ __cluster_steps.migrate_back.unit_files }}", state: absent}
       # our unit has closed it to other users
       - {path: /var/lib/heartbeat, state: directory, mode: "0755", entries: ["*"]}
 
@@ -27,5 +27,5 @@
   ansible.builtin.systemd_service:
     name: heartbeat.service
     state: started
-    enabled: "{{ heartbeat_enabled }}"
+    enabled: "{{ __heartbeat_config.enabled }}"
     daemon_reload: true

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The end of the way back, on both nodes. Until here our tools have called the originals.
+# The end of the way back. Until here our tools have called the originals.
 - name: Restore the tools of Linux-HA heartbeat
   steadfast.ha.heartbeat_step:
     step: tools
@@ -11,4 +11,4 @@
 - name: Remove the daemon and hbctl
   steadfast.ha.node_files:
     files:
-      - {path: "{{ __heartbeat_node.migration.leftovers }}", state: absent}
+      - {path: "{{ __cluster_steps.migrate_clean.leftovers }}", state: absent}

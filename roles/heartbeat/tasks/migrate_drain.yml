@@ -4,10 +4,11 @@
 
 # Part of a turn, in both directions of a migration.
 - name: Drain this node and stop its daemon
+  when: "'migrate_drain' in __cluster_steps"
   module_defaults:
     steadfast.ha.heartbeat_migration:
-      config_dir: "{{ heartbeat_config_dir }}"
-      timeout: "{{ heartbeat_settle_timeout }}"
+      config_dir: "{{ __heartbeat_config.config_dir }}"
+      timeout: "{{ __cluster_steps.migrate_drain.timeout }}"
   block:
     - name: Hand all groups to the peer
       steadfast.ha.heartbeat_migration:
@@ -18,7 +19,7 @@
       steadfast.ha.heartbeat_migration:
         step: wait
         holds: "{{ __heartbeat_hand_over.groups }}"
-      delegate_to: "{{ cluster_turn.peer }}"
+      delegate_to: "{{ __cluster_steps.migrate_drain.peer }}"
 
     - name: Stop heartbeat
       steadfast.ha.heartbeat_migration:
@@ -27,4 +28,4 @@
     - name: Wait until the peer has finished starting and stopping groups
       steadfast.ha.heartbeat_migration:
         step: alone
-      delegate_to: "{{ cluster_turn.peer }}"
+      delegate_to: "{{ __cluster_steps.migrate_drain.peer }}"

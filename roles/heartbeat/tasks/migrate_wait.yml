@@ -4,10 +4,11 @@
 
 # Part of a turn, in both directions of a migration.
 - name: Wait until each group has one holder
+  when: "'migrate_wait' in __cluster_steps"
   module_defaults:
     steadfast.ha.heartbeat_migration:
-      config_dir: "{{ heartbeat_config_dir }}"
-      timeout: "{{ heartbeat_settle_timeout }}"
+      config_dir: "{{ __heartbeat_config.config_dir }}"
+      timeout: "{{ __cluster_steps.migrate_wait.timeout }}"
   block:
     - name: Wait until this node has joined its peer
       steadfast.ha.heartbeat_migration:
@@ -19,11 +20,11 @@
       steadfast.ha.heartbeat_migration:
         step: wait
         lacks: "{{ __heartbeat_joined.groups }}"
-      delegate_to: "{{ cluster_turn.peer }}"
+      delegate_to: "{{ __cluster_steps.migrate_wait.peer }}"
       register: __heartbeat_kept
 
     - name: Wait until this node holds the groups that the peer does not hold
       steadfast.ha.heartbeat_migration:
         step: wait
-        holds: "{{ cluster_turn.held | reject('in', __heartbeat_kept.groups) | list }}"
+        holds: "{{ __cluster_steps.migrate_wait.held | reject('in', __heartbeat_kept.groups) | list }}"
         lacks: "{{ __heartbeat_kept.groups }}"

@@ -7,22 +7,22 @@
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
     cluster_turn_file: drain_node.yml
-  when: __cluster_verb in ['drain', 'undrain']
+  when: "'drain' in __cluster_plan.phases"
 
 - name: Move the groups
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
     cluster_turn_file: take_over.yml
-  when: __cluster_verb == 'move'
+  when: "'take_over' in __cluster_plan.phases"
 
 - name: Restart one node at a time
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
     cluster_turn_file: restart_node.yml
-  when: __cluster_verb == 'restart'
+  when: "'restart' in __cluster_plan.phases"
 
 - name: Replace the key in stages
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
     cluster_turn_file: authkeys.yml
-  when: __cluster_verb == 'rotate'
+  when: "'write_keys' in __cluster_plan.phases"

@@ -2,17 +2,14 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Hand the groups over, and restart the daemon
-  when: cluster_turn.expected is undefined
-  block:
-    - name: Hand the groups over
-      ansible.builtin.import_tasks: "{{ role_path }}/tasks/hand_over.yml"
+- name: Hand the groups over
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/hand_over.yml"
 
-    - name: Restart heartbeat
-      ansible.builtin.systemd_service:
-        name: "{{ heartbeat_service_name }}"
-        state: restarted
+- name: Restart heartbeat
+  ansible.builtin.systemd_service:
+    name: "{{ __cluster_steps.restart.service_name }}"
+    state: restarted
+  when: "'restart' in __cluster_steps"
 
 - name: In the next turn, wait until all nodes are healthy
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"
-  when: cluster_turn.expected is defined

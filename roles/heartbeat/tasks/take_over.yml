@@ -4,8 +4,9 @@
 
 - name: Move the groups to this node
   steadfast.ha.heartbeat_switch:
-    node: "{{ __cluster_host.state.node }}"
-    group: "{{ cluster_turn.group }}"
-    timeout: "{{ heartbeat_settle_timeout }}"
+    node: "{{ __cluster_steps.take_over.node }}"
+    group: "{{ __cluster_steps.take_over.group }}"
+    timeout: "{{ __cluster_steps.take_over.timeout }}"
   register: __cluster_turn_result
   failed_when: false
+  when: "'take_over' in __cluster_steps"

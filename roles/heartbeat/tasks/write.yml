@@ -3,18 +3,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Write the files of the daemon
-  when: __heartbeat_node.action != 'none'
+  when: "'write' in __cluster_steps"
   block:
     - name: Install the daemon
       steadfast.ha.heartbeat_zipapp:
-        dest: "{{ heartbeat_zipapp_path }}"
-      # Another version needs a restart.
-      when: __heartbeat_node.action != 'reload'
+        dest: "{{ __heartbeat_config.zipapp_path }}"
+      when: "'program' in __cluster_steps"
 
     - name: Keep a dated copy of files that this role did not write
       ansible.builtin.command:
         argv: [cp, --preserve, "{{ item }}", "{{ item }}.{{ now(fmt='%Y-%m-%d@%H:%M:%S') }}~"]
-      loop: "{{ __heartbeat_node.foreign_files }}"
+      loop: "{{ __cluster_steps.write.foreign_files }}"
       changed_when: true
 
     - name: Write ha.cf, haresources, authkeys and the unit

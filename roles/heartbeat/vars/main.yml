@@ -2,9 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The results of the steps render and validate. Their keys are in plugins/module_utils/systems/heartbeat/types.py.
+# The result of the step render. Its keys are in plugins/module_utils/systems/heartbeat/types.py.
 __heartbeat_config: "{{ __cluster_files.config }}"
-__heartbeat_node: "{{ __cluster_files.validation }}"
 
 # What the system needs of its machine. See PlayInput in plugins/module_utils/node/params.py.
 __heartbeat_names: "{{ (heartbeat_link_addresses.values() | list + heartbeat_links | map(attribute='peer_addresses', default=[]) | list) | flatten }}"

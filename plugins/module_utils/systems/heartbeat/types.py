@@ -15,7 +15,7 @@ from ...host.listeners import Offer
 from ...host.network import AddressProbe, Interfaces
 from ...host.start_programs import StartPrograms
 from ...pipeline.rendered_files import RenderedFile, format_mark
-from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Host
+from ...pipeline.types import Action, Cluster, CommonParams, CommonValidation, DaemonState, Host, Node
 from .config.status import ScriptFailure, Status
 
 Direction = Literal["", "forward", "back"]
@@ -247,16 +247,6 @@ class AuthkeysValues(TypedDict, total=False):
     key: str
 
 
-class FormerMember(TypedDict):
-    """A node that the daemons know, and that the new configuration does not have."""
-
-    name: str
-    #: where Ansible reaches it
-    host: str
-    #: 'active' if it is known to run
-    state: str
-
-
 class Values(TypedDict):
     """What depends on other hosts. A value that cannot be worked out is missing, and ``*_errors`` says why."""
 
@@ -298,8 +288,6 @@ class Config(TypedDict):
     #: hook name -> whether the daemon has to call it
     hooks: dict[str, bool]
     unit_path: str
-    #: the checksum that the unit gives to its daemon
-    revision: str
     config_dir: str
     node_name: str
     migration: Direction
@@ -405,16 +393,7 @@ class Validation(CommonValidation):
 
 
 HeartbeatHost = Host[Params, State, Values]
+HeartbeatNode = Node[Params, State, Values, Config, Validation]
 HeartbeatCluster = Cluster[Params, State, Values, Config, Validation]
 HeartbeatFacts = Facts[Files, State]
 HeartbeatRule = Rule[Files, State]
-
-
-class Details(TypedDict):
-    """What the task files read from the plan of a run."""
-
-    former_members: list[FormerMember]
-    is_all_at_once: bool
-    changes_metrics: bool
-    #: forward, back, or ''
-    migration: str

@@ -249,19 +249,19 @@ RESTART = "restart"
 @pytest.mark.parametrize(
     ("found", "action"),
     [
-        (validate.Daemon(True, {}, "r", "h"), NONE),
-        (validate.Daemon(False, {}, None, None), "start"),
-        (validate.Daemon(True, {"ha.cf": RELOAD}, "r", "h"), RELOAD),
-        (validate.Daemon(True, {"ha.cf": RELOAD, "unit": RESTART}, "r", "h"), RESTART),
+        (validate.Daemon(True, {}, False, "h"), NONE),
+        (validate.Daemon(False, {}, True, None), "start"),
+        (validate.Daemon(True, {"ha.cf": RELOAD}, False, "h"), RELOAD),
+        (validate.Daemon(True, {"ha.cf": RELOAD, "unit": RESTART}, False, "h"), RESTART),
         # written earlier, never loaded
-        (validate.Daemon(True, {}, "r", "old"), RELOAD),
-        (validate.Daemon(True, {}, "old", "h"), RESTART),
-        (validate.Daemon(True, {}, "r", None), RESTART),
-        (validate.Daemon(True, {}, "r", "h", ["it does not call the hook x"]), RELOAD),
+        (validate.Daemon(True, {}, False, "old"), RELOAD),
+        (validate.Daemon(True, {}, True, "h"), RESTART),
+        (validate.Daemon(True, {}, False, None), RESTART),
+        (validate.Daemon(True, {}, False, "h", ["it does not call the hook x"]), RELOAD),
     ],
 )
 def test_the_action_depends_on_the_state_of_the_daemon(found: validate.Daemon, action: str) -> None:
-    decided, reasons = validate.decide_action(found, "r", "h")
+    decided, reasons = validate.decide_action(found, "h")
     assert decided == action
     assert bool(reasons) is (action != NONE)
 

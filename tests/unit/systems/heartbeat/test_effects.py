@@ -129,7 +129,9 @@ class ServingPair(Pair):
         )
         monkeypatch.setattr(validate, "hash_file", self.current["sha256"].get)
         monkeypatch.setattr(validate, "read_arguments", lambda _pid: ["--config-dir", self.current["config_dir"]])
-        monkeypatch.setattr(systemd, "read_revision", lambda _pid: self.current["revision"])
+        monkeypatch.setattr(
+            systemd, "read_revision", lambda _pid: systemd.parse_revision(self.current["daemon_files"][0]["content"])
+        )
 
     def change(self, **changes: Any) -> None:
         """Change variables of all hosts. The name and the address of a node change on n2 only."""
@@ -243,7 +245,7 @@ def test_a_group_that_has_failed_at_home_returns_after_a_reload(
     pair = ServingPair(tmp_path, vip_groups=[{**WEB, "node": "n2"}], auto_failback=auto_failback)
     pair.states["n2"]["status"]["groups"][0]["state"] = "failed"
     pair.change(pings=["192.0.2.2"])
-    assert pair.describe_plan() == f"n2 reload: {effect}; n1 reload: nothing"
+    assert pair.describe_plan() == f"n2 reload: {effect}; n2 clear the failures of groups: nothing; n1 reload: nothing"
 
 
 @pytest.mark.needs_root

@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 import yaml
+from heartbeat_pair import UNCHANGED
 from jinja2.nativetypes import NativeEnvironment
 from module_utils.catalogue import wrapping
 from module_utils.daemon.config.fingerprint import hash_configuration
@@ -18,13 +19,14 @@ from module_utils.daemon.config.load import load_directory
 from module_utils.daemon.config.model import Configuration
 from module_utils.pipeline.errors import ValidationError, raise_errors
 from module_utils.pipeline.plan import Plan
-from module_utils.pipeline.types import Cluster
+from module_utils.pipeline.types import Cluster, Node
 from module_utils.systems.heartbeat.change.migration import compatibility
 from module_utils.systems.heartbeat.change.migration import node as node_module
 from module_utils.systems.heartbeat.change.migration.node import LINUX_HA, OURS, MigratingNode, View
 from module_utils.systems.heartbeat.change.migration.plan import is_migration, plan_migration
 from module_utils.systems.heartbeat.change.migration.validate import add_migration
 from module_utils.systems.heartbeat.read import linux_ha
+from pipeline_run import list_turns
 from role_tasks import list_tasks, list_turn_tasks
 
 ROLE = Path(__file__).resolve().parents[4] / "roles/heartbeat"
@@ -45,6 +47,7 @@ class Pair:
         self.views = {"n1": make_view(LINUX_HA, True), "n2": make_view(LINUX_HA)}
         self.unit: dict[str, str] = {}
         self.errors: list[str] = []
+        self.validation: dict[str, Any] = {**UNCHANGED, "action": "restart"}
         for name, text in FILES.items():
             self.write(name, text)
 
@@ -60,22 +63,26 @@ class Pair:
         return loaded.configuration
 
     def cluster(self, direction: str) -> Cluster:
-        base = {"errors": self.errors, "metrics_reasons": []}
+        base = {**self.validation, "errors": self.errors}
         status = {"schema_version": 1, "configuration_hash": hash_configuration(self.configuration())}
-        validations = {}
+        params = {
+            "migration": direction,
+            "settle_timeout": 60,
+            "service_name": "heartbeat",
+            "metrics_textfile_directory": "/m",
+        }
+        nodes = {}
         for node in self.views:
             directory = self.directory / node
             config = {
                 "config_dir": str(directory), "node_name": node, "migration": direction, "enabled": True,
                 "unit_path": f"{self.directory}/unit", "metrics_unit": {"path": [f"{self.directory}/metrics"]},
-                "zipapp_path": f"{directory}/pyz", "hbctl_path": f"{directory}/hbctl",
+                "zipapp_path": f"{directory}/pyz", "hbctl_path": f"{directory}/hbctl", "user": "hacluster",
             }  # fmt: skip
-            validations[node] = add_migration(
-                base, lambda _command: (0, "", ""), lambda _request: status, config, self.unit
-            )
-        raise_errors(error for validation in validations.values() for error in validation["errors"])
-        params = {"migration": direction}
-        return Cluster(list(validations), dict.fromkeys(validations, params), validations=validations)
+            validation = add_migration(base, lambda _command: (0, "", ""), lambda _request: status, config, self.unit)
+            nodes[node] = Node(node, params, {}, config=config, validation=validation)
+        raise_errors(error for node in nodes.values() for error in node.validation["errors"])
+        return Cluster(list(nodes), nodes)
 
     def plan(self, direction: str = "forward") -> Plan:
         return plan_migration(self.cluster(direction))
@@ -108,12 +115,34 @@ def test_the_standby_comes_first_and_the_plan_names_each_move(pair: Pair) -> Non
 )
 def test_an_interrupted_run_goes_on(pair: Pair, first: View, second: View, forward: Any, back: Any) -> None:
     pair.views = {"n1": first, "n2": second}
-    assert [[turn.name for turn in pair.plan(direction).turns] for direction in ("forward", "back")] == [forward, back]
+    assert [list_turns(pair.plan(direction)) for direction in ("forward", "back")] == [forward, back]
 
 
 def test_a_node_is_drained_before_its_daemon_is_replaced(pair: Pair) -> None:
+    pair.validation.update(missing=["user hacluster"], metrics_reasons=["its unit differs"])
+    plan = pair.plan()
     turn = ["migrate_drain", "install", "write", "load", "migrate_wait"]
-    assert list_turn_tasks("heartbeat", pair.plan()) == [turn, turn]
+    assert (plan.install_steps, list_turn_tasks("heartbeat", plan)) == ([], [turn, turn])
+    assert list_tasks("heartbeat", plan) == ["rolling", "metrics"]
+    actions = ["stop Linux-HA heartbeat", "install support files", "start steadfast heartbeat"]
+    assert [row.action for row in plan.rows] == actions * 2 + ["change metrics"] * 2
+
+
+@pytest.mark.parametrize(("direction", "old", "new"), [("forward", LINUX_HA, OURS), ("back", OURS, LINUX_HA)])
+def test_the_plan_after_its_first_step_is_the_rest(pair: Pair, direction: str, old: str, new: str) -> None:
+    pair.views = {"n1": make_view(old, True), "n2": make_view(old)}
+    rows = pair.plan(direction).rows
+    assert len(rows) == 4
+    assert list_turn_tasks("heartbeat", pair.plan(direction))[0][-1] == "migrate_wait"
+    for views in (
+        {"n1": make_view(old, True, sees=False), "n2": View()},
+        {"n1": make_view(old, True), "n2": make_view(new)},
+        {"n1": View(), "n2": make_view(new, True, sees=False)},
+        {"n1": make_view(new, True), "n2": make_view(new)},
+    ):
+        pair.views = views
+        rows.pop(0)
+        assert pair.plan(direction).rows == rows
 
 
 def test_a_second_run_has_nothing_to_migrate(pair: Pair) -> None:
@@ -142,7 +171,7 @@ def test_each_line_is_reported_without_secrets(pair: Pair, monkeypatch: pytest.M
     report = " ".join(pair.plan().report.split())
     for row in ("both ha.cf:2 bcast lo kept", "on dropped there is no", "ipfail mapped", "apc ... kept", "shop kept"):
         assert row in report
-    assert "thesecret" not in str(pair.cluster("forward").validations)
+    assert "thesecret" not in str(pair.cluster("forward").nodes)
     assert "thekey" not in report
 
 
@@ -204,7 +233,7 @@ def test_a_new_daemon_that_does_not_work_can_be_taken_back(pair: Pair, monkeypat
     pair.errors = ["dopd cannot work"]
     with pytest.raises(ValidationError, match="dopd"):
         pair.plan()
-    assert [turn.name for turn in pair.plan("back").turns] == ["n2"]
+    assert list_turns(pair.plan("back")) == ["n2"]
     monkeypatch.setattr(linux_ha, "_UNITS", [])
     with pytest.raises(ValidationError, match="not installed"):
         pair.plan("back")
@@ -292,7 +321,7 @@ def test_the_gate_waits_for_a_failback_whose_services_stop_slowly(pair: Pair, st
         if sum(slept) >= stop_s:
             pair.views = {"n1": make_view(OURS, True if sum(slept) >= stop_s + 5 else None), "n2": make_view(OURS)}
 
-    variables = {"cluster_turn": {"held": [VIP]}}
+    variables = {"__cluster_steps": {"migrate_wait": {"held": [VIP]}}}
     for task in yaml.safe_load((ROLE / "tasks/migrate_wait.yml").read_text())[0]["block"]:
         name = "n2" if "delegate_to" in task else "n1"
         arguments = task["steadfast.ha.heartbeat_migration"]

@@ -23,7 +23,7 @@ from module_utils.systems.heartbeat.read import state
 from module_utils.systems.heartbeat.rules import runtime
 from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
 from module_utils.systems.heartbeat.system import HEARTBEAT
-from pipeline_run import consent, list_messages
+from pipeline_run import collect_arguments, consent, list_messages, list_turns
 from role_tasks import list_install_tasks, list_tasks, list_turn_tasks
 
 RESTART = {"action": "restart", "reasons": ["x"]}
@@ -109,10 +109,31 @@ def test_the_holder_comes_last_and_hands_over() -> None:
     pair.validations = dict.fromkeys(pair.members, RESTART)
     assert pair.list_steps() == [("n2", "restart", "nothing"), ("n1", "restart", f"{VIP} handed over")]
     plan = pair.plan()
-    assert (list_tasks("heartbeat", plan), [turn.name for turn in plan.turns]) == (["rolling"], ["n2", "n1"])
+    assert (list_tasks("heartbeat", plan), list_turns(plan)) == (["rolling"], ["n2", "n1"])
     assert list_turn_tasks("heartbeat", plan)[1] == ["hand_over", "write", "load", "wait_healthy"]
     expected = {"absent": [], "groups": [KEY], "configuration_hash": "2"}
-    assert plan.turns[1].hosts == {"n1": {"hands_over": True, "has_failed_groups": False, "expected": expected}}
+    assert collect_arguments(plan, "wait")["n1"] == {"expected": expected}
+
+
+@pytest.mark.parametrize(
+    "validations",
+    [
+        {"n1": RESTART, "n2": RESTART, "n3": RESTART},
+        {"n1": {"action": "reload", "starting_services": ["app"]}, "n2": {"action": "reload"}, "n3": RESTART},
+        {"n1": {**RESTART, "metrics_reasons": ["x"]}, "n2": {"missing": ["user x"], "metrics_reasons": ["x"]}},
+    ],
+    ids=["upgrade", "new service", "support files and metrics"],
+)
+def test_the_plan_after_its_first_step_is_the_rest(validations: dict[str, dict[str, Any]]) -> None:
+    pair = Pair(3)
+    pair.validations.update(validations)
+    rows = pair.list_steps()
+    assert len(rows) >= 3
+    while rows:
+        host, action, _clients = rows.pop(0)
+        done = {"install support files": {"missing": []}, "change metrics": {"metrics_reasons": []}}
+        pair.validations[host] = {**pair.validations[host], **done.get(action, {"action": "none"})}
+        assert pair.list_steps() == rows
 
 
 def test_the_plan_names_an_address_that_ends() -> None:
@@ -167,8 +188,7 @@ def test_a_new_node_starts_when_all_others_know_it() -> None:
     pair.validations = {"n1": {"action": "reload"}, "n2": {"action": "reload"}, "n3": {"action": "start"}}
     pair.set_variables()
     assert [step[:2] for step in pair.list_steps()] == [("n2", "reload"), ("n1", "reload"), ("n3", "start")]
-    first_turn: Any = pair.plan().turns[0]
-    assert first_turn.hosts["n2"]["expected"]["absent"] == ["n3"]
+    assert collect_arguments(pair.plan(), "wait")["n2"]["expected"]["absent"] == ["n3"]
 
 
 def test_a_former_member_is_stopped_before_the_others_forget_it() -> None:
@@ -181,7 +201,9 @@ def test_a_former_member_is_stopped_before_the_others_forget_it() -> None:
     pair.set_variables()
     assert pair.list_steps()[0] == ("n3", "stop heartbeat", f"{VIP} handed over")
     assert list_tasks("heartbeat", pair.plan())[0] == "remove_members"
-    assert pair.plan().details["former_members"] == [{"name": "n3", "state": "active", "host": "old"}]
+    removal = {"members": [{"name": "n3", "state": "active", "host": "old"}], "service_name": "heartbeat"}
+    assert collect_arguments(pair.plan(), "remove_members") == {"n1": removal, "n2": removal}
+    assert collect_arguments(pair.plan(), "remove_secrets") == {"n1": {"hosts": ["old"]}}
 
 
 def test_nodes_that_would_not_hear_each_other_are_not_changed_in_turn() -> None:
@@ -211,8 +233,7 @@ def test_a_member_that_is_down_stays_in_the_configuration() -> None:
         pair.set_variables(absent_members=["n2"], links=links)
         assert {"node two", "ucast eth0 192.0.2.12"} <= set(pair.render().splitlines())
     pair.validations["n1"] = {"action": "reload"}
-    turn: Any = pair.plan().turns[0]
-    assert turn.hosts["n1"]["expected"]["absent"] == ["two"]
+    assert collect_arguments(pair.plan(), "wait")["n1"]["expected"]["absent"] == ["two"]
 
 
 def make_authkeys(secret: str) -> dict[str, bytes]:

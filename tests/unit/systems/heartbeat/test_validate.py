@@ -33,7 +33,7 @@ class Node:
         self.config: dict[str, Any] = {
             "config_dir": str(directory), "node_name": "n1", "support_files": [], "hook_files": [], "hooks": {},
             "service_units": [], "rendered": {}, "unit_path": f"{directory}/unit.service",
-            "revision": parse_revision(unit), "zipapp_path": f"{directory}/pyz", "zipapp_sha256": "",
+            "zipapp_path": f"{directory}/pyz", "zipapp_sha256": "",
             "python": "python3", "user": "root", "group": "root", "enabled": True, "tools": {"state": "absent"},
             "is_stopped_by_hand": False,
             "migration": "", "salt": "", "metrics_unit": {"path": [metrics_path], "state": "absent"},

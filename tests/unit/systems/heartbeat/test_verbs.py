@@ -13,6 +13,7 @@ from heartbeat_pair import KEY, VIP, Pair
 from module_utils.daemon.config.authkeys import parse_authkeys
 from module_utils.systems.heartbeat.system import HEARTBEAT
 from module_utils.systems.heartbeat.verbs.rotation import list_stages
+from pipeline_run import collect_arguments
 from role_tasks import list_turn_tasks
 
 
@@ -64,7 +65,7 @@ def test_a_move_is_refused_before_a_failback() -> None:
     pair.states["n3"]["failback_groups"] = [KEY]
     assert "about to fail back to n3" in pair.get_refusal(verb="move", node="n2")
     pair.states["n3"]["status"]["standby"] = [KEY]
-    assert pair.plan(verb="move", node="n2", resource=VIP).turns[0].hosts == {"n2": {"group": KEY}}
+    assert collect_arguments(pair.plan(verb="move", node="n2", resource=VIP), "take_over")["n2"]["group"] == KEY
 
 
 @pytest.mark.parametrize("verb", ["restart", "rotate"])
@@ -81,7 +82,7 @@ def test_the_new_key_is_from_the_inventory_or_generated() -> None:
     assert not pair.plan(verb="rotate").rows
     for key in ("the-following-secret", ""):
         pair.set_variables(key=key)
-        (text,) = {str(turn["text"]) for turn in pair.plan(verb="rotate").turns[-1].hosts.values()}
+        (text,) = {stage["text"] for stage in collect_arguments(pair.plan(verb="rotate"), "write_keys").values()}
         assert "the-former-secret" not in text
         assert f"1 sha256 {key}" in text
 

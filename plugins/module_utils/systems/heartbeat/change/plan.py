@@ -5,18 +5,23 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import TypedDict
+from dataclasses import replace
+from typing import Optional, TypedDict
 
 from ....catalogue.finding import Finding
 from ....pipeline import endings
 from ....pipeline.errors import group_by_message, shorten_reasons
+from ....pipeline.phases import FormerMember, SharedPhase, Wait
 from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.planning import vips
+from ....pipeline.planning.vip_steps import plan_removal
 from ....pipeline.refusal import RefusalError
 from ..config.render import HARESOURCES, describe_foreign_files
 from ..read.cluster import describe_group, list_drained, list_replicas
-from ..types import Details, FormerMember, HeartbeatCluster
+from ..types import HeartbeatCluster, HeartbeatNode
 from .migration.plan import is_migration, plan_migration
+from .node_steps import plan_files, plan_metrics, plan_support_files
+from .phases import HandOver, Phase
 
 
 class ExpectedArguments(TypedDict):
@@ -27,23 +32,15 @@ class ExpectedArguments(TypedDict):
     configuration_hash: str
 
 
-class TurnArguments(TypedDict):
-    """What the task files of a turn read."""
-
-    hands_over: bool
-    has_failed_groups: bool
-    expected: ExpectedArguments
-
-
 def plan_change(cluster: HeartbeatCluster) -> Plan:
     """Return what the run does. Raises ValidationError with every reason against it."""
     if is_migration(cluster):
         return plan_migration(cluster)
-    validations = cluster.validations
+    nodes = cluster.nodes.values()
     new_addresses = vips.check_new_addresses(
         _name_vip_source(cluster),
-        [probe for validation in validations.values() for probe in validation["new_addresses"]],
-        [state["interfaces"] for state in cluster.states.values()],
+        [probe for node in nodes for probe in node.validation["new_addresses"]],
+        [node.state["interfaces"] for node in nodes],
     )
     splits = _check_splits(cluster)
     former_members, findings = _find_former_members(cluster)
@@ -51,50 +48,35 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
     findings += endings.refuse_endings(_name_vip_source(cluster), _list_ending(cluster))
     if errors := _check_foreign_files(cluster):
         raise RefusalError(findings, cluster.request.acceptance, errors)
-    is_all_at_once = bool(splits) or not any(validation["is_running"] for validation in validations.values())
-    actions = {host: validation["action"] for host, validation in validations.items()}
-    order = vips.order_nodes(cluster.members, actions, _get_held(cluster))
-    # If a new service does not start, its group moves to a node that still has the files that work.
-    order.sort(key=lambda host: not (actions[host] == "reload" and validations[host]["starting_services"]))
-    install_steps = [
-        Step(
-            host,
-            "install support files",
-            shorten_reasons(validation["missing"]),
-            _describe_disabled(validation["boot_units"]),
-        )
-        for host, validation in validations.items()
-        if validation["missing"]
-    ]
-    removal_steps = [
-        Step(name, "stop heartbeat", vips.FORMER_MEMBER, _describe_removal(cluster, name))
-        for name in (member["name"] for member in former_members)
-    ]
-    metrics_steps = [
-        Step(host, "change metrics", shorten_reasons(validation["metrics_reasons"]))
-        for host, validation in validations.items()
-        if validation["metrics_reasons"]
-    ]
-    stopped = [state["node"] for state in cluster.states.values() if state["manual_stop"]]
+    is_all_at_once = bool(splits) or not any(node.validation["is_running"] for node in nodes)
+
+    steps = [step for node in nodes for step in plan_support_files(node)]
+    for member in former_members:
+        steps += plan_removal(cluster, "heartbeat", member, _describe_removal(cluster, member["name"]))
+    for node in _order_changing_nodes(cluster):
+        if is_all_at_once:
+            steps += plan_files(node, _build_write_step(cluster, node, turn=None))
+        else:
+            steps += _plan_turn(cluster, node)
+    for node in nodes:
+        steps += plan_metrics(node)
+    stopped = [node.state["node"] for node in nodes if node.state["manual_stop"]]
     return Plan(
-        install_steps=install_steps,
-        steps=[*removal_steps, *(_describe_step(cluster, host, is_all_at_once) for host in order), *metrics_steps],
-        turns=[] if is_all_at_once else [_build_turn(cluster, host) for host in order],
-        details=Details(
-            former_members=former_members,
-            is_all_at_once=bool(order) and is_all_at_once,
-            changes_metrics=bool(metrics_steps),
-            migration="",
-        ),
+        steps=steps,
         findings=findings,
-        expected={host: {"absent": [*_list_absent(cluster, host), *stopped]} for host in validations if stopped},
-        new_hosts=[host for host, validation in validations.items() if validation["is_new"]],
+        expected={node.host: {"absent": [*_list_absent(node), *stopped]} for node in nodes if stopped},
+        new_hosts=[node.host for node in nodes if node.validation["is_new"]],
     )
 
 
-def _describe_disabled(units: list[str]) -> str:
-    """Return what clients notice when the cluster takes over services that started at boot."""
-    return f"{', '.join(units)} is disabled, and will run only on the holder" if units else "nothing"
+def _order_changing_nodes(cluster: HeartbeatCluster) -> list[HeartbeatNode]:
+    """Return the nodes that change, in their order.
+
+    One that starts a new service comes first. If that fails, the group moves to a node that has the files that work.
+    """
+    actions = {host: node.validation["action"] for host, node in cluster.nodes.items()}
+    nodes = [cluster.nodes[host] for host in vips.order_nodes(cluster.members, actions, _get_held(cluster))]
+    return sorted(nodes, key=lambda node: not (actions[node.host] == "reload" and node.validation["starting_services"]))
 
 
 def _check_foreign_files(cluster: HeartbeatCluster) -> list[str]:
@@ -109,7 +91,7 @@ def _check_foreign_files(cluster: HeartbeatCluster) -> list[str]:
 
 def _name_vip_source(cluster: HeartbeatCluster) -> str:
     """Return where the user has written the VIPs."""
-    rendered = next(iter(cluster.configs.values()))["rendered"]
+    rendered = next(iter(cluster.nodes.values())).config["rendered"]
     if not rendered:
         return "haresources"
     template = rendered["haresources"]["template"]
@@ -122,9 +104,9 @@ def _get_held(cluster: HeartbeatCluster) -> vips.Held:
 
 def _check_splits(cluster: HeartbeatCluster) -> list[Finding]:
     """Return the changes that would give two holders for a time, if the nodes took turns."""
-    validations = cluster.validations
-    risks = dict.fromkeys(risk for validation in validations.values() for risk in validation["split_brain_risks"])
-    risks.update(dict.fromkeys(_find_lost_peers(cluster) if len(validations) > 1 else ()))
+    risks = dict.fromkeys(risk for node in cluster.nodes.values() for risk in node.validation["split_brain_risks"])
+    if len(cluster.nodes) > 1:
+        risks.update(dict.fromkeys(_find_lost_peers(cluster)))
     if not risks:
         return []
     text = (
@@ -136,17 +118,16 @@ def _check_splits(cluster: HeartbeatCluster) -> list[Finding]:
 
 
 def _check_takeover(cluster: HeartbeatCluster) -> list[Finding]:
-    validations = cluster.validations
-    ready = [host for host in cluster.states if _can_take_over(cluster, host)]
-    restarts = {host: entry["reasons"] for host, entry in validations.items() if entry["action"] == "restart"}
+    nodes = cluster.nodes.values()
+    ready = [node.host for node in nodes if _can_take_over(cluster, node)]
+    restarts = {node.host: node.validation["reasons"] for node in nodes if node.validation["action"] == "restart"}
     return vips.check_takeover(restarts, _get_held(cluster), ready, list_replicas(cluster.states))
 
 
-def _can_take_over(cluster: HeartbeatCluster, host: str) -> bool:
+def _can_take_over(cluster: HeartbeatCluster, node: HeartbeatNode) -> bool:
     """Return whether a node could start the groups, after its own turn in this run."""
-    node = cluster.nodes[host]
     state = node.state
-    if state.get("state") != "active" or host in list_drained(cluster.states):
+    if state.get("state") != "active" or node.host in list_drained(cluster.states):
         return False
     unusable = state.get("unusable_units", {})
     if node.validation["action"] == "none":
@@ -158,7 +139,7 @@ def _can_take_over(cluster: HeartbeatCluster, host: str) -> bool:
 
 def _list_ending(cluster: HeartbeatCluster) -> list[str]:
     """Return the addresses and services that clients lose. MailTo has no clients."""
-    validations = cluster.validations.values()
+    validations = [node.validation for node in cluster.nodes.values()]
     names = [name for entry in validations for name in (*entry["removed_addresses"], *entry["ending_services"])]
     return [name for name in names if name != "MailTo"]
 
@@ -187,46 +168,50 @@ def _find_former_members(cluster: HeartbeatCluster) -> tuple[list[FormerMember],
     for node in cluster.nodes.values():
         for name, state in node.validation["former_members"].items():
             states[name] = "active" if "active" in (state, states.get(name)) else state
-    hosts = next(iter(cluster.values.values()))["other_hosts"]
+    hosts = next(iter(cluster.nodes.values())).values["other_hosts"]
     former = [FormerMember(name=name, state=state, host=hosts.get(name, name)) for name, state in states.items()]
     others = cluster.find_other_clusters([member["host"] for member in former])
     findings = [endings.refuse_other_member(host, other) for host, other in others.items()]
     return [member for member in former if member["host"] not in others], findings
 
 
-def _list_absent(cluster: HeartbeatCluster, host: str) -> list[str]:
+def _list_absent(node: HeartbeatNode) -> list[str]:
     """Return the node names of the members that are declared as absent."""
-    node = cluster.nodes[host]
     other_names = {other: name for name, other in node.values["other_hosts"].items()}
     return [other_names.get(member, member).lower() for member in node.params["absent_members"]]
 
 
-def _build_turn(cluster: HeartbeatCluster, host: str) -> Turn:
-    """Return the turn of one host. It does not wait for new nodes and groups: they start when all nodes know them."""
-    validation = cluster.nodes[host].validation
-    if validation["action"] == "write":
-        return Turn(host, {host: {}})
-    not_running = [node.params["node_name"] for node in cluster.nodes.values() if not node.validation["is_running"]]
-    holders = [pair for state in cluster.states.values() for pair in state.get("holders", {}).items()]
-    expected = ExpectedArguments(
-        absent=[*_list_absent(cluster, host), *not_running],
-        groups=sorted({key for key, holder in holders if holder}),
-        configuration_hash=validation["configuration_hash"],
-    )
+def _plan_turn(cluster: HeartbeatCluster, node: HeartbeatNode) -> Iterator[Step]:
+    """Yield the steps of one turn. It does not wait for a daemon that was stopped by hand."""
+    action = node.validation["action"]
+    turn = Turn(node.host)
+    write = _build_write_step(cluster, node, turn)
     # A reload moves nothing, and needs no hand-over.
-    restarts = validation["action"] == "restart" and cluster.nodes[host].state["running"]
-    groups = cluster.nodes[host].state["status"]["groups"] if validation["action"] == "reload" else []
-    arguments = TurnArguments(
-        hands_over=restarts and not _is_alone(cluster, host),
-        has_failed_groups=any(group["state"] == "failed" for group in groups),
-        expected=expected,
+    if action == "restart" and node.state["running"] and not _is_alone(cluster, node):
+        yield replace(write, phase=Phase.HAND_OVER, arguments=HandOver(timeout=node.params["settle_timeout"]))
+    yield from plan_files(node, write)
+    if action == "reload" and any(group["state"] == "failed" for group in node.state["status"]["groups"]):
+        reason = "the new files may have removed the cause"
+        yield Step(Phase.CLEAR_FAILURES, node.host, "clear the failures of groups", reason, turn=turn)
+    if action != "write":
+        yield Step(SharedPhase.WAIT, node.host, arguments=Wait(expected=_build_expected(cluster, node)), turn=turn)
+
+
+def _build_expected(cluster: HeartbeatCluster, node: HeartbeatNode) -> ExpectedArguments:
+    """Return what a turn waits for. That leaves out new nodes and groups: they start when all nodes know them."""
+    members = cluster.nodes.values()
+    not_running = [member.params["node_name"] for member in members if not member.validation["is_running"]]
+    holders = [pair for member in members for pair in member.state.get("holders", {}).items()]
+    return ExpectedArguments(
+        absent=[*_list_absent(node), *not_running],
+        groups=sorted({key for key, holder in holders if holder}),
+        configuration_hash=node.validation["configuration_hash"],
     )
-    return Turn(host, {host: arguments})
 
 
-def _is_alone(cluster: HeartbeatCluster, host: str) -> bool:
+def _is_alone(cluster: HeartbeatCluster, node: HeartbeatNode) -> bool:
     """Return whether a holder has to restart while no other node can take over."""
-    return any(finding.host == host for finding in _check_takeover(cluster))
+    return any(finding.host == node.host for finding in _check_takeover(cluster))
 
 
 def _list_held_by(cluster: HeartbeatCluster, node_name: str) -> list[str]:
@@ -246,30 +231,33 @@ def _describe_effect(
     return "; ".join([*parts, *(f"restart of {name}" for name in restarted)]) or "nothing"
 
 
-def _list_moves(cluster: HeartbeatCluster, host: str) -> list[str]:
+def _list_moves(cluster: HeartbeatCluster, node: HeartbeatNode) -> list[str]:
     """Return what a reload of this node sends away, or what fails back to it when it starts."""
-    validation = cluster.nodes[host].validation
-    name = cluster.nodes[host].params["node_name"].lower()
-    if validation["action"] == "start":
-        moves = [move for node in cluster.nodes.values() for move in node.validation["moving_addresses"].items()]
+    members = cluster.nodes.values()
+    if node.validation["action"] == "start":
+        name = node.params["node_name"].lower()
+        moves = [move for member in members for move in member.validation["moving_addresses"].items()]
         return [f"{address} moves to {name}" for address, target in moves if target == name]
-    down = {node.params["node_name"].lower() for node in cluster.nodes.values() if not node.validation["is_running"]}
-    down.update(_list_absent(cluster, host))
-    moves = list(validation["moving_addresses"].items()) if validation["action"] == "reload" else []
+    if node.validation["action"] != "reload":
+        return []
+    down = {member.params["node_name"].lower() for member in members if not member.validation["is_running"]}
+    down.update(_list_absent(node))
+    moves = list(node.validation["moving_addresses"].items())
     return [f"{address} moves to {target}" for address, target in moves if target not in down]
 
 
-def _describe_step(cluster: HeartbeatCluster, host: str, is_all_at_once: bool) -> Step:
-    node = cluster.nodes[host]
+def _build_write_step(cluster: HeartbeatCluster, node: HeartbeatNode, turn: Optional[Turn]) -> Step:
+    """Return the step that has the row of a changing node. Without a turn, all nodes change at once."""
+    is_all_at_once = turn is None
     state = node.state
     validation = node.validation
     action = validation["action"]
     moved = _list_held_by(cluster, state["node"]) if action == "restart" and state["running"] else []
     removed = [*validation["removed_addresses"], *validation["ending_services"]]
-    how = "interrupted" if is_all_at_once or _is_alone(cluster, host) else "handed over"
+    how = "interrupted" if is_all_at_once or _is_alone(cluster, node) else "handed over"
     clients = _describe_effect(moved, removed, how, validation["restarted_services"])
     starts = [f"start of {name}, and a failover if that fails" for name in validation["starting_services"]]
-    if effects := [*starts, *_list_moves(cluster, host)]:
+    if effects := [*starts, *_list_moves(cluster, node)]:
         clients = "; ".join([clients, *effects] if clients != "nothing" else effects)
     title = f"{action}, all at once" if is_all_at_once and action in ("reload", "restart") else action
-    return Step(host, title, shorten_reasons(validation["reasons"]), clients)
+    return Step(Phase.WRITE, node.host, title, shorten_reasons(validation["reasons"]), clients, turn=turn)

@@ -11,7 +11,7 @@ import re
 from collections.abc import Sequence
 
 from ....host import systemd
-from ....host.files import find_differing, is_written_since, read_text
+from ....host.files import FileEntry, find_differing, read_text
 from ....host.process import Run
 from ....pipeline.types import Unmet
 from ..types import Config
@@ -28,14 +28,10 @@ UNIT_PROPERTIES = (
 )
 
 
-def read_started_revision(unit: systemd.Unit, path: str) -> str:
-    """Return the revision that the process of a unit was started with; '' if its file ``path`` is newer than that.
-
-    An edit by hand leaves the revision as it was, and so does the repair by a run that ends before its restart.
-    """
-    if is_written_since(path, systemd.parse_timestamp(unit, "ExecMainStartTimestamp")):
-        return ""
-    return systemd.read_revision(systemd.get_main_pid(unit))
+def is_stale(unit: systemd.Unit, wanted: FileEntry) -> bool:
+    """Return whether the process of a unit was not started from the wanted file."""
+    started_at = systemd.parse_timestamp(unit, "ExecMainStartTimestamp")
+    return bool(systemd.find_staleness(systemd.get_main_pid(unit), wanted["path"][0], wanted["content"], started_at))
 
 
 def find_missing(run: Run, config: Config, boot_units: Sequence[str]) -> list[str]:
@@ -74,7 +70,7 @@ def find_metrics_reasons(run: Run, config: Config) -> list[str]:
     unit = systemd.read_unit(run, os.path.basename(entry["path"][0]), *UNIT_PROPERTIES)
     if not systemd.is_running(unit):
         return [] if systemd.describe_manual_stop(run, unit["Id"]) else ["it does not run"]
-    if read_started_revision(unit, entry["path"][0]) != systemd.parse_revision(content):
+    if is_stale(unit, entry):
         return ["it was started from an earlier version of its files"]
     return [] if config["enabled"] == (unit.get("UnitFileState") == "enabled") else ["its start at boot differs"]
 

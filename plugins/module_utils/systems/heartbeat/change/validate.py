@@ -21,7 +21,7 @@ from ....daemon.config.load import AUTHKEYS, HA_CF, HARESOURCES, LoadResult, loa
 from ....daemon.config.model import Configuration
 from ....daemon.config.this_machine import ThisMachine
 from ....host import systemd
-from ....host.files import diff_entries, find_differing, hash_file, read_text, write_atomically
+from ....host.files import FileEntry, diff_entries, find_differing, hash_file, read_text, write_atomically
 from ....host.inspection import Inspector
 from ....host.network import probe_addresses
 from ....host.process import Run, read_arguments
@@ -58,21 +58,21 @@ class Daemon:
     is_running: bool
     #: each file that differs -> what that takes: reload or restart
     differing: Mapping[str, Action]
-    #: the revision that the process was started with, or ''
-    revision: str
+    #: whether the process was started from another unit or program
+    is_stale: bool
     #: of the configuration that it runs; None if it does not answer
     configuration_hash: Optional[str]
     #: why it has to load the same files again
     reload_reasons: Sequence[str] = ()
 
 
-def decide_action(daemon: Daemon, revision: str, new_hash: str) -> tuple[Action, list[str]]:
-    """Return what the daemon needs in order to run this revision and this configuration, and the reasons."""
+def decide_action(daemon: Daemon, new_hash: str) -> tuple[Action, list[str]]:
+    """Return what the daemon needs in order to run the new files with this configuration, and the reasons."""
     if not daemon.is_running:
         return "start", ["heartbeat does not run"]
     reasons = [f"{path} differs" for path in daemon.differing] + list(daemon.reload_reasons)
     needs_restart = "restart" in daemon.differing.values()
-    if daemon.revision != revision and not needs_restart:
+    if daemon.is_stale and not needs_restart:
         needs_restart = True
         reasons.append("the daemon was started from an earlier version of its files")
     if daemon.configuration_hash is None:
@@ -124,11 +124,11 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
     daemon = Daemon(
         is_running=status is not None or systemd.is_running(unit),
         differing=_find_differing(config),
-        revision=support.read_started_revision(unit, config["unit_path"]),
+        is_stale=support.is_stale(unit, _get_unit_entry(config)),
         configuration_hash=status["configuration_hash"] if status else None,
         reload_reasons=_find_reload_reasons(config, unit, status),
     )
-    action, reasons = decide_action(daemon, config["revision"], new_hash)
+    action, reasons = decide_action(daemon, new_hash)
     if action == "start" and config["is_stopped_by_hand"] and not config["migration"]:
         # Writing the unit would remove a mask.
         reasons = [] if unit.get("LoadState") == "masked" else [f"{path} differs" for path in daemon.differing]
@@ -157,7 +157,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         "diffs": diff_entries([*shown_files, *config["support_files"], config["metrics_unit"]], [SECRET_DIRECTIVE]),
         "action": action,
         "reasons": reasons,
-        "other_reasons": decide_action(_ignore_key(daemon, config), config["revision"], "")[1] if reasons else [],
+        "other_reasons": decide_action(_ignore_key(daemon, config), "")[1] if reasons else [],
         "is_running": daemon.is_running,
         "configuration_hash": new_hash,
         "missing": missing,
@@ -180,6 +180,10 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         "migration": None,
     }
     return add_migration(validation, run, ask, config, unit) if config["migration"] else validation
+
+
+def _get_unit_entry(config: Config) -> FileEntry:
+    return next(entry for entry in config["daemon_files"] if config["unit_path"] in entry["path"])
 
 
 def _ignore_key(daemon: Daemon, config: Config) -> Daemon:
@@ -219,11 +223,8 @@ def _check_files(
     ]
     warnings = list(map(describe, checked.warnings()))
     if parsed.configuration:
-        unit = "".join(
-            entry.get("content", "") for entry in config["daemon_files"] if config["unit_path"] in entry["path"]
-        )
         unmet += scripts.find_missing_programs(parsed.configuration, machine)
-        warnings += scripts.find_hidden_scripts(parsed.configuration, config_dir, unit)
+        warnings += scripts.find_hidden_scripts(parsed.configuration, config_dir, _get_unit_entry(config)["content"])
     return parsed.configuration, files, unmet, warnings
 
 

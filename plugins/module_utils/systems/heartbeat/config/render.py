@@ -10,7 +10,7 @@ from typing import TypedDict
 
 from ....daemon.config.ha_cf import parse_ha_cf
 from ....host.files import FileEntry
-from ....host.systemd import add_revision, parse_revision
+from ....host.systemd import add_revision
 from ....pipeline.errors import ValidationError
 from ....pipeline.render.templates import ComputedT, NoValues, Render, Template
 from ....pipeline.rendered_files import RenderedFile
@@ -59,7 +59,6 @@ def render_config(host: HeartbeatHost, render: Render) -> Config:
         "metrics_unit": _render_metrics_unit(params, render, sha256),
         "hooks": {os.path.basename(hook["path"][0]): "content" in hook for hook in params["hooks"]},
         "unit_path": unit_path,
-        "revision": parse_revision(unit),
         "config_dir": params["config_dir"],
         "node_name": params["node_name"],
         "migration": params["migration"],

@@ -5,15 +5,18 @@
 from __future__ import annotations
 
 import math
+from dataclasses import replace
 
 from ....pipeline.errors import ValidationError, raise_errors, suggest
 from ....pipeline.operations import vip_verbs
 from ....pipeline.operations.verbs import Verb
 from ....pipeline.operations.vip_verbs import REQUESTED, Nodes, describe_move
+from ....pipeline.phases import SharedPhase, Wait
 from ....pipeline.plan import Plan, Step, Turn
+from ..change.phases import Drain, HandOver, Phase, Restart, TakeOver, WriteKeys
 from ..config.status import GroupStatus, get_peer_states, list_active_peers, list_addresses
 from ..read.cluster import describe_group, list_drained, list_replicas, list_served
-from ..types import HeartbeatCluster, State
+from ..types import HeartbeatCluster, HeartbeatNode, State
 from .rotation import list_stages
 
 _SYSTEM = "heartbeat"
@@ -29,7 +32,7 @@ def plan_drain(cluster: HeartbeatCluster) -> Plan:
     nodes.require_running(host)
     outcome = vip_verbs.describe_drained(_SYSTEM, host)
     if host in nodes.drained and not nodes.held[host]:
-        return _build_plan(cluster, [], [], outcome)
+        return _build_plan(cluster, [], outcome)
     raise_errors(
         f"{other} speaks the protocol of Linux-HA, which knows no drain. "
         f"Instead, run on {host}: systemctl disable --now heartbeat"
@@ -37,8 +40,9 @@ def plan_drain(cluster: HeartbeatCluster) -> Plan:
         if state["running"] and "drained" not in state["status"]
     )
     nodes.require_successor(host)
-    step = Step(host, "drain", REQUESTED, describe_move(nodes.held[host]))
-    return _build_plan(cluster, [step], [Turn(host, {host: {"is_drained": True}})], outcome)
+    node = cluster.nodes[host]
+    drain = _build_drain_step(node, describe_move(nodes.held[host]), is_drained=True)
+    return _build_plan(cluster, [_build_hand_over(node, drain), drain], outcome)
 
 
 def plan_undrain(cluster: HeartbeatCluster) -> Plan:
@@ -48,9 +52,10 @@ def plan_undrain(cluster: HeartbeatCluster) -> Plan:
     nodes.require_running(host)
     outcome = f"{host} is not drained."
     if host not in nodes.drained:
-        return _build_plan(cluster, [], [], outcome)
-    step = Step(host, "undrain", REQUESTED, describe_move(_list_returning(cluster.nodes[host].state), host))
-    return _build_plan(cluster, [step], [Turn(host, {host: {"is_drained": False}})], outcome)
+        return _build_plan(cluster, [], outcome)
+    node = cluster.nodes[host]
+    undrain = _build_drain_step(node, describe_move(_list_returning(node.state), host), is_drained=False)
+    return _build_plan(cluster, [undrain], outcome)
 
 
 def plan_move(cluster: HeartbeatCluster) -> Plan:
@@ -69,10 +74,17 @@ def plan_move(cluster: HeartbeatCluster) -> Plan:
     )
     moving = [name for group in groups if group["key"] not in state["held_here"] for name in describe_group(group)]
     if not moving:
-        return _build_plan(cluster, [], [], outcome)
+        return _build_plan(cluster, [], outcome)
     nodes.require_ready(host)
-    turn = Turn(host, {host: {"group": groups[0]["key"] if cluster.request.resource else "all"}})
-    return _build_plan(cluster, [Step(host, "take over", REQUESTED, describe_move(moving, host))], [turn], outcome)
+    arguments = TakeOver(
+        node=state["node"],
+        group=groups[0]["key"] if cluster.request.resource else "all",
+        timeout=cluster.nodes[host].params["settle_timeout"],
+    )
+    step = Step(
+        Phase.TAKE_OVER, host, "take over", REQUESTED, describe_move(moving, host), arguments=arguments, turn=Turn(host)
+    )
+    return _build_plan(cluster, [step], outcome)
 
 
 def plan_restart(cluster: HeartbeatCluster) -> Plan:
@@ -81,13 +93,19 @@ def plan_restart(cluster: HeartbeatCluster) -> Plan:
     expected = _build_expected(cluster)
     order = nodes.order_restarts(cluster.request.node)
     vip_verbs.require_no_pending_changes(_SYSTEM, {host: cluster.nodes[host].validation["reasons"] for host in order})
-    steps = nodes.describe_restarts({host: _list_returning(cluster.nodes[host].state) for host in order})
-    turns = []
-    for host in order:
-        turns.append(Turn(host, {host: {}}))
+    steps = []
+    for row in nodes.describe_restarts({host: _list_returning(cluster.nodes[host].state) for host in order}):
+        node = cluster.nodes[row.node]
+        arguments = Restart(service_name=node.params["service_name"])
+        restart = Step(
+            Phase.RESTART, node.host, row.action, row.reason, row.clients, arguments=arguments, turn=Turn(node.host)
+        )
+        steps += [_build_hand_over(node, restart), restart]
         # On all nodes, because only the holder knows that a failback is still to come.
-        turns.append(Turn(host, {other: {"expected": arguments} for other, arguments in expected.items()}))
-    return _build_plan(cluster, steps, turns, f"heartbeat was restarted on {', '.join(order)}.")
+        next_turn = Turn(node.host)
+        for host, host_expected in expected.items():
+            steps.append(Step(SharedPhase.WAIT, host, arguments=Wait(expected=host_expected), turn=next_turn))
+    return _build_plan(cluster, steps, f"heartbeat was restarted on {', '.join(order)}.")
 
 
 def plan_rotate(cluster: HeartbeatCluster) -> Plan:
@@ -106,16 +124,31 @@ def plan_rotate(cluster: HeartbeatCluster) -> Plan:
     wanted = {host: node.config["rendered"]["authkeys"]["content"] for host, node in cluster.nodes.items()}
     vip_verbs.require_no_pending_changes(_SYSTEM, pending)
     if present == wanted and not any(node.validation["reasons"] for node in cluster.nodes.values()):
-        return _build_plan(cluster, [], [], "The inventory has no new key. Change heartbeat_key first.")
+        return _build_plan(cluster, [], "The inventory has no new key. Change heartbeat_key first.")
     stages = list_stages(present, wanted)
     keepalive_ms = max(state["timers_ms"].get("keepalive", 1) for state in cluster.states.values())
     wait_s = math.ceil(2 * keepalive_ms / 1000)
-    turns = [
-        Turn(f"the step '{title}'", {host: {"text": text, "wait": wait_s} for host, text in files.items()})
-        for title, files in stages.items()
-    ]
-    steps = [Step(", ".join(wanted), title, "the key changes") for title in stages]
-    return _build_plan(cluster, steps, turns, "All nodes use the new key.")
+    steps = []
+    for title, files in stages.items():
+        turn = Turn(f"the step '{title}'")
+        for host, text in files.items():
+            step = Step(Phase.WRITE_KEYS, host, title, "the key changes", subject=", ".join(wanted), turn=turn)
+            steps.append(replace(step, arguments=WriteKeys(text=text, wait_s=wait_s)))
+            if cluster.nodes[host].state["running"]:
+                steps.append(replace(step, phase=Phase.LOAD_KEYS))
+    return _build_plan(cluster, steps, "All nodes use the new key.")
+
+
+def _build_drain_step(node: HeartbeatNode, clients: str, *, is_drained: bool) -> Step:
+    """Return the step that begins or ends a drain, in a turn of its own."""
+    arguments = Drain(is_drained=is_drained, python=node.params["python"], zipapp_path=node.params["zipapp_path"])
+    action = "drain" if is_drained else "undrain"
+    return Step(Phase.DRAIN, node.host, action, REQUESTED, clients, arguments=arguments, turn=Turn(node.host))
+
+
+def _build_hand_over(node: HeartbeatNode, following: Step) -> Step:
+    """Return the hand-over before a step, with the words and the turn of that step."""
+    return replace(following, phase=Phase.HAND_OVER, arguments=HandOver(timeout=node.params["settle_timeout"]))
 
 
 def _read_nodes(cluster: HeartbeatCluster) -> Nodes:
@@ -140,8 +173,8 @@ def _can_serve(state: State) -> bool:
     return bool(list_active_peers(status)) and all(group["state"] != "failed" for group in status["groups"])
 
 
-def _build_plan(cluster: HeartbeatCluster, steps: list[Step], turns: list[Turn], outcome: str) -> Plan:
-    return Plan(steps=steps, turns=turns, expected=_build_expected(cluster), outcome=outcome)
+def _build_plan(cluster: HeartbeatCluster, steps: list[Step], outcome: str) -> Plan:
+    return Plan(steps=steps, expected=_build_expected(cluster), outcome=outcome)
 
 
 def _build_expected(cluster: HeartbeatCluster) -> dict[str, dict[str, list[str]]]:

@@ -7,15 +7,17 @@ The plan follows from which daemon runs where. So an interrupted run goes on, in
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from typing import TypedDict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from .....catalogue.finding import Finding
 from .....catalogue.rule import Gate
 from .....pipeline.errors import raise_errors
 from .....pipeline.plan import Plan, Step, Turn, format_table
 from .....pipeline.planning.vips import describe_holders
-from ...types import Details, HeartbeatCluster, MigrationNode
+from ...types import HeartbeatCluster, MigrationNode
+from ..node_steps import plan_files, plan_metrics, plan_support_files
+from ..phases import Migrate, MigrateBack, MigrateClean, Phase
 from .node import LINUX_HA, OURS
 
 Nodes = Mapping[str, MigrationNode]
@@ -25,15 +27,6 @@ FILES_NOT_LOADED = Gate(
     "If keys, ports, links or timers have changed, both nodes take the VIPs",
 )
 _RELOAD_COMMANDS = {LINUX_HA: "systemctl restart heartbeat", OURS: "hbctl reload"}
-
-
-class TurnArguments(TypedDict):
-    """What the task files of a turn read."""
-
-    #: the other host
-    peer: str
-    #: the keys of the groups that have a holder before the migration
-    held: list[str]
 
 
 def is_migration(cluster: HeartbeatCluster) -> bool:
@@ -53,33 +46,16 @@ def plan_migration(cluster: HeartbeatCluster) -> Plan:
     raise_errors(_check_health(nodes, is_rollback=is_back and len(pending) == 1))
     findings = _check_edited_files(nodes) if pending else []
     summary = _summarize(nodes)
-    cleanup = [Step(host, f"remove {OURS} heartbeat", "migration") for host, node in nodes.items() if node["leftovers"]]
-    details = Details(former_members=[], is_all_at_once=False, changes_metrics=False, migration="")
-    if not pending and not cleanup:
-        return Plan(details=details, report=f"Nothing to do. {summary}", ends_with_health=False)
+    if not pending and not any(node["leftovers"] for node in nodes.values()):
+        return Plan(report=f"Nothing to do. {summary}", ends_with_health=False)
     # A node without a daemon comes first, because the other one needs it in order to hand over.
     order = sorted(pending, key=lambda host: (bool(nodes[host]["daemon"]), len(nodes[host]["held"])))
-    peers = dict(zip(nodes, reversed(list(nodes))))
-    held = sorted({key for node in nodes.values() for key in node["held"]})
-    turns = [Turn(host, {host: TurnArguments(peer=peers[host], held=held)}) for host in order]
+    steps = list(_plan_turns(cluster, order, LINUX_HA if is_back else OURS))
     if is_back:
-        steps = _list_steps(nodes, order, peers, LINUX_HA) + cleanup
-        return Plan(
-            steps=steps,
-            details={**details, "migration": "back"},
-            turns=turns,
-            report=summary,
-            ends_with_health=False,
-            findings=findings,
-        )
-    has_metrics = any(node.validation["metrics_reasons"] for node in cluster.nodes.values())
-    return Plan(
-        steps=_list_steps(nodes, order, peers, OURS),
-        details={**details, "changes_metrics": has_metrics, "migration": "forward"},
-        turns=turns,
-        report=f"{_format_conversion(nodes)}\n\n{summary}",
-        findings=findings,
-    )
+        return Plan(steps=[*steps, *_plan_cleanup(nodes)], report=summary, ends_with_health=False, findings=findings)
+    for node in cluster.nodes.values():
+        steps += plan_metrics(node)
+    return Plan(steps=steps, report=f"{_format_conversion(nodes)}\n\n{summary}", findings=findings)
 
 
 def _get_nodes(cluster: HeartbeatCluster) -> Nodes:
@@ -160,23 +136,45 @@ def _describe_move(node: MigrationNode, keys: Sequence[str], target: str) -> str
     return f"{', '.join(_list_addresses(node, keys))} handed over to {target}{restarts}"
 
 
-def _list_steps(nodes: Nodes, order: Sequence[str], peers: Mapping[str, str], new_daemon: str) -> list[Step]:
+def _plan_turns(cluster: HeartbeatCluster, order: Sequence[str], new_daemon: str) -> Iterator[Step]:
+    """Yield the steps that replace the daemon of each of these hosts. The groups move with each turn."""
+    nodes = _get_nodes(cluster)
     holders = {key: host for host, node in nodes.items() for key in node["held"]}
-    steps = []
     for host in order:
         node = nodes[host]
-        peer = peers[host]
+        (peer,) = nodes.keys() - {host}
+        turn = Turn(host)
         leaving = [key for key, holder in holders.items() if holder == host]
-        preferred = [group["key"] for group in node["groups"] if group["preferred"] == node["node"]]
-        returning = preferred if node["fails_back"] else []
-        if node["daemon"]:
-            steps.append(
-                Step(host, f"stop {node['daemon']} heartbeat", "migration", _describe_move(node, leaving, peer))
-            )
+        returning = [
+            group["key"] for group in node["groups"] if node["fails_back"] and group["preferred"] == node["node"]
+        ]
         reason = "migration; auto_failback" if returning else "migration"
-        steps.append(Step(host, f"start {new_daemon} heartbeat", reason, _describe_move(node, returning, host)))
+        clients = _describe_move(node, returning, host)
+        start = Step(Phase.WRITE, host, f"start {new_daemon} heartbeat", reason, clients, turn=turn)
+        if new_daemon == OURS:
+            replacement = [*plan_support_files(cluster.nodes[host], turn), *plan_files(cluster.nodes[host], start)]
+        else:
+            units = MigrateBack(units=node["units"], unit_files=node["unit_files"])
+            replacement = [replace(start, phase=Phase.MIGRATE_BACK, arguments=units)]
+
+        arguments = Migrate(peer=peer, held=sorted(holders), timeout=cluster.nodes[host].params["settle_timeout"])
+        # Without a daemon there is no row for a stop. The node still has to wait until its peer has settled.
+        drain = replace(replacement[0], phase=Phase.MIGRATE_DRAIN, arguments=arguments)
+        if node["daemon"]:
+            action = f"stop {node['daemon']} heartbeat"
+            drain = replace(drain, action=action, reason="migration", clients=_describe_move(node, leaving, peer))
+        yield drain
+        yield from replacement
+        yield replace(start, phase=Phase.MIGRATE_WAIT, arguments=arguments)
         holders = {key: host if key in returning else peer for key in holders}
-    return steps
+
+
+def _plan_cleanup(nodes: Nodes) -> Iterator[Step]:
+    """Yield the steps that end the way back."""
+    for host, node in nodes.items():
+        if node["leftovers"]:
+            arguments = MigrateClean(leftovers=node["leftovers"])
+            yield Step(Phase.MIGRATE_CLEAN, host, f"remove {OURS} heartbeat", "migration", arguments=arguments)
 
 
 def _format_conversion(nodes: Nodes) -> str:
