@@ -16,6 +16,13 @@ breaking_changes:
   - >-
     tomcat - verify fails with ``directory-not-writable`` if only some Tomcats can write to a directory of ``tomcat_writable_dirs``. If the hosts share it,
     give the user of Tomcat the same id on all.
+  - >-
+    tomcat - the plan refuses to stop or drain a Tomcat of a cluster that still runs with the files of 2.0.0, because it cannot send the session values that
+    were changed in place. First run ``steadfast.ha.tomcat`` with 3.0.0. To lose those values instead, add ``-e ha_accept=sessions-not-copied:unknown``.
+minor_changes:
+  - >-
+    tomcat - the plan also has rows for the update of workers on a balancer whose files stay, for the drain and the secrets of a Tomcat that leaves, and for
+    the record of what health checks expect.
 security_fixes:
   - mod_jk - on Debian and Ubuntu, systemd creates ``/run/lock/apache2`` at boot. A local user could take that name first, and Apache then did not start.
 bugfixes:

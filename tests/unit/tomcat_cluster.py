@@ -57,6 +57,7 @@ UNCHANGED = {
     "findings": [],
     "instances": {},
     "missing": [],
+    "packages": [],
     "needs_second_test": False,
     "not_replicated": [],
     "needs": {},

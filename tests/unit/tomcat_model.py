@@ -9,7 +9,7 @@ import functools
 from collections.abc import Sequence
 from typing import Any, Optional
 
-from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.plan import Plan, describe_steps
 from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.change.changes import compare_texts
 from module_utils.systems.tomcat.config.attributes import list_refused_attributes
@@ -35,6 +35,13 @@ def list_instances(cluster: Any) -> dict[str, Any]:
     return {f"{host}/{name}": config for host in tomcats for name, config in tomcats[host]["instances"].items()}
 
 
+def collect_turns(plan: Plan, phase: str) -> list[dict[str, Any]]:
+    """Return host -> its arguments, for each turn that has steps of this phase."""
+    turns = describe_steps(plan.steps, {step.host for step in plan.steps})["turns"]
+    by_turn = [{host: steps[phase] for host, steps in turn["steps"].items() if phase in steps} for turn in turns]
+    return [arguments for arguments in by_turn if arguments]
+
+
 class ClusterModel:
     """Running instances, and a balancer. ``sick``: HOST/NAME -> down, hangs or fails."""
 
@@ -49,6 +56,8 @@ class ClusterModel:
         #: worker -> the activation that an operator has given it
         self.switched: dict[str, str] = {}
         self.drained_hosts: list[str] = []
+        #: the hosts outside of the run
+        self.inventory: dict[str, Any] = {}
         self.load(0)
 
     def load(self, step: int) -> None:
@@ -120,7 +129,9 @@ class ClusterModel:
             live.setdefault(name.partition("/")[0], {})[file["path"]] = file["content"].encode()
         run = make_run(**variables, states=self.read_states(list(variables["hosts"])), node_files=live)
         cluster = dataclasses.replace(
-            run, request=dataclasses.replace(request or Request(), acceptance=consent(*accept))
+            run,
+            inventory={**run.inventory, **self.inventory},
+            request=dataclasses.replace(request or Request(), acceptance=consent(*accept)),
         ).render()
         validations = {}
         for host, node in cluster.nodes.items():
@@ -171,13 +182,17 @@ class ClusterModel:
     def list_actions(self, plan: Plan) -> list[tuple[str, Any]]:
         """Return what the task files do, one action at a time, so that a run can break off after each."""
         actions: list[tuple[str, Any]] = []
-        for turn in plan.turns:
-            hosts = list(turn.hosts.values())
-            actions += [("drain", entry["names"]) for entry in hosts if turn.kind == "drain"]
-            actions += [("stop", (entry["host"], entry["names"], [])) for entry in hosts if turn.kind == "removal"]
-            restarts = [(entry["restart"]["host"], entry["restart"]) for entry in hosts if "restart" in entry]
-            actions += [("stop", (host, entry["start"] + entry["remove"], entry["start"])) for host, entry in restarts]
-            actions += [("load", entry[key]) for entry in hosts for key in ("step", "step_on_success") if key in entry]
+        for turn in describe_steps(plan.steps, {step.host for step in plan.steps})["turns"]:
+            hosts = list(turn["steps"].values())
+            actions += [("drain", steps["drain"]["names"]) for steps in hosts if "drain" in steps]
+            removals = [steps["remove"] for steps in hosts if "remove" in steps]
+            actions += [("stop", (entry["host"], entry["names"], [])) for entry in removals]
+            restarts = [steps["restart"]["instances"] for steps in hosts if "restart" in steps]
+            actions += [
+                ("stop", (entry["host"], entry["start"] + entry["remove"], entry["start"])) for entry in restarts
+            ]
+            actions += [("load", steps["load_apache"]["files_index"]) for steps in hosts if "load_apache" in steps]
+            actions += [("load", steps["activate"]["index_on_success"]) for steps in hosts if "activate" in steps]
         return actions
 
     def apply_action(self, action: str, argument: Any) -> None:

@@ -179,7 +179,7 @@ class Nodes:
     def _get(self, address: str, _port: int, path: str, *_arguments: Any, **_options: Any) -> ajp.Response:
         if path == copies.PAGE:
             lines = [text for host, text in self.comparisons.items() if self.addresses[host] == address]
-            return ajp.Response(200, (), "\n".join(["", *lines, "end"]).encode())
+            return ajp.Response(200, (), "\n".join(["", *lines, "resends", "end"]).encode())
         name = "1" if self.shares_sessions else address.replace(".", "")
         return ajp.Response(self.page_status, (f"JSESSIONID={name}.route",))
 

@@ -10,7 +10,7 @@
 
 - name: Save what later health checks expect
   ansible.builtin.include_tasks: record.yml
-  when: __cluster_plan.details.records
+  when: "'record' in __cluster_steps"
 
 - name: Finish the change of the firewall
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/close_firewall.yml"

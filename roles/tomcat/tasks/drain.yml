@@ -4,14 +4,14 @@
 
 - name: Drain the Tomcat at the balancers
   steadfast.ha.mod_jk_worker:
-    names: "{{ cluster_turn.names }}"
+    names: "{{ __cluster_steps.drain.names }}"
     missing_ok: true
     temporary: true
-    activation: "{{ cluster_turn.activation }}"
-    spare_seconds: "{{ cluster_turn.spare_seconds }}"
-    drain_seconds: "{{ cluster_turn.drain_seconds }}"
-    quiet_seconds: "{{ cluster_turn.quiet_seconds }}"
-    url: "{{ cluster_turn.url }}"
+    activation: "{{ __cluster_steps.drain.activation }}"
+    spare_seconds: "{{ __cluster_steps.drain.spare_seconds }}"
+    drain_seconds: "{{ __cluster_steps.drain.drain_seconds }}"
+    quiet_seconds: "{{ __cluster_steps.drain.quiet_seconds }}"
+    url: "{{ __cluster_steps.drain.url }}"
   # The rolling change stops the run with the reason.
   register: __cluster_turn_result
   failed_when: false

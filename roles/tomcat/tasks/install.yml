@@ -5,7 +5,7 @@
 # Nothing here affects a running Tomcat or Apache.
 - name: Install the programs and the applications
   ansible.builtin.include_tasks: packages.yml
-  when: __cluster_plan.details.installs_packages
+  when: __cluster_plan.retests_after_packages
 
 - name: Test the new files again
   ansible.builtin.include_tasks: ../../cluster/tasks/retest.yml
@@ -13,39 +13,40 @@
 
 - name: Create the group of Tomcat
   ansible.builtin.group:
-    name: "{{ tomcat_user }}"
+    name: "{{ __tomcat_config.tomcat.user }}"
     system: true
-  when: "'group' in __tomcat_missing"
+  when: "'group' in __cluster_steps"
 
 - name: Create the user of Tomcat
   ansible.builtin.user:
-    name: "{{ tomcat_user }}"
-    group: "{{ tomcat_user }}"
+    name: "{{ __tomcat_config.tomcat.user }}"
+    group: "{{ __tomcat_config.tomcat.user }}"
     system: true
     create_home: false
     home: /nonexistent
     shell: /usr/sbin/nologin
-  when: "'user' in __tomcat_missing"
+  when: "'user' in __cluster_steps"
 
 - name: Create the directories of the Tomcat instances
   steadfast.ha.node_files:
     files: "{{ __tomcat_installation.directories }}"
-  when: "'directories' in __tomcat_missing"
+  when: "'directories' in __cluster_steps"
 
 - name: Let systemd create the lock directory of Apache at boot
   steadfast.ha.node_files:
     files:
-      - {path: "{{ __tomcat_config.balancer.tmpfiles_file }}", content: "{{ __cluster_files.validation.tmpfiles }}", mode: "0644"}
-  when: "'tmpfiles' in __tomcat_missing"
+      - {path: "{{ __tomcat_config.balancer.tmpfiles_file }}", content: "{{ __cluster_steps.tmpfiles.content }}", mode: "0644"}
+  when: "'tmpfiles' in __cluster_steps"
 
 - name: Enable the Tomcat and Apache services at boot
   ansible.builtin.systemd_service:
     name: "{{ item }}"
     enabled: true
-  loop: "{{ __cluster_files.validation.units }}"
+  loop: "{{ __cluster_steps.units.names }}"
+  when: "'units' in __cluster_steps"
 
 - name: Test the files that need the user and the directories
   ansible.builtin.include_tasks: ../../cluster/tasks/plan.yml
   vars:
     cluster_done: install
-  when: __cluster_plan.details.needs_second_test
+  when: __cluster_plan.steps.values() | selectattr('directories', 'defined') | selectattr('directories.needs_test') | list | length > 0

@@ -11,12 +11,12 @@
 
 - name: Download the archive of Tomcat
   ansible.builtin.get_url:
-    url: "{{ tomcat_archive.url }}"
+    url: "{{ __cluster_steps.download_archive.url }}"
     dest: "{{ __tomcat_installation.home }}.tar.gz"
-    checksum: "{{ tomcat_archive.checksum }}"
+    checksum: "{{ __cluster_steps.download_archive.checksum }}"
     mode: "0644"
   register: __tomcat_download
-  when: tomcat_archive.url | default('') | length > 0
+  when: "'download_archive' in __cluster_steps"
 
 # The step params has compared the checksum of a file on the controller.
 - name: Unpack Tomcat, without its example applications

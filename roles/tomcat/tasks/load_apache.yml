@@ -6,7 +6,7 @@
   steadfast.ha.tomcat_step:
     step: load_apache
     config: "{{ __tomcat_config.balancer }}"
-    files_index: "{{ cluster_turn.step }}"
+    files_index: "{{ __cluster_steps.load_apache.files_index }}"
   # The rolling change stops the run with the reason.
   register: __cluster_turn_result
   failed_when: false

@@ -6,6 +6,6 @@
 - name: Save the expected instances and pages for later health checks
   steadfast.ha.node_files:
     files:
-      - {path: "{{ tomcat_record_file | dirname }}", state: directory}
-      - {path: "{{ tomcat_record_file }}", content: "{{ __tomcat_config.record_text | b64encode }}", is_base64: true, mode: "0600"}
+      - {path: "{{ __tomcat_config.record_file | dirname }}", state: directory}
+      - {path: "{{ __tomcat_config.record_file }}", content: "{{ __tomcat_config.record_text | b64encode }}", is_base64: true, mode: "0600"}
   diff: false

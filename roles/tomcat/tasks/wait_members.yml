@@ -5,10 +5,11 @@
 - name: Wait until each Tomcat lists all others, and has their sessions
   steadfast.ha.tomcat_step:
     step: wait_members
-    peers: "{{ cluster_turn.peers }}"
-    copy_check: "{{ cluster_turn.copy_check | default(omit, true) }}"
+    peers: "{{ __cluster_steps.wait_members.peers }}"
+    copy_check: "{{ __cluster_steps.wait_members.copy_check | default(omit, true) }}"
     service_name: "{{ tomcat_service_name }}"
     timeout: "{{ tomcat_settle_timeout }}"
   # The rolling change stops the run with the reason.
   register: __cluster_turn_result
+  changed_when: false
   failed_when: false

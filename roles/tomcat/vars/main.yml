@@ -7,10 +7,8 @@ __tomcat_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('tomca
 
 __tomcat_config: "{{ __cluster_files.config }}"
 __tomcat_installation: "{{ __tomcat_config.tomcat.installation }}"
-__tomcat_missing: "{{ __cluster_files.validation.missing }}"
-# All hosts need the result of the hosts that have restarted instances in this turn.
-__tomcat_restart_results: "{{ cluster_turn.tomcat_hosts | map('extract', hostvars, '__cluster_turn_result') | list }}"
-__tomcat_restart_failure: "{{ __tomcat_restart_results | map(attribute='failure', default='The restart did not finish.') | select | join(' ') }}"
+# A balancer needs the result of the host that has restarted instances in this turn.
+__tomcat_restart_failure: "{{ hostvars[__cluster_steps.activate.tomcat_host].__cluster_turn_result.failure | default('The restart did not finish.') }}"
 __tomcat_discovery: >-
   {{ ansible_play_hosts | select('in', __cluster_stage.hosts) | map('extract', hostvars, '__cluster_host') | list
      | steadfast.ha.tomcat_discovery(__cluster_host.params | default(none)) }}

@@ -25,7 +25,7 @@ from module_utils.catalogue.output import format_findings
 from module_utils.catalogue.rule import Results, apply_rules
 from module_utils.host.inspection import Inspector
 from module_utils.host.process import poll
-from module_utils.pipeline.plan import Plan
+from module_utils.pipeline.plan import Plan, describe_steps
 from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.pipeline.planning.policy import list_warnings
 from module_utils.pipeline.refusal import Verdict
@@ -44,7 +44,6 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "unit"))
 
 from checkup_world import judge_states
 from pipeline_run import consent, decide
-from role_tasks import list_turn_tasks
 from tomcat_cluster import make_run
 
 HOSTS = ("app1", "app2", "app3")
@@ -244,19 +243,21 @@ class Site:
         )
         return decide(TOMCAT, self.cluster).plan
 
-    def run_task(self, task: str, host: str, arguments: Any, timeout_s: float = TIMEOUT_S) -> str:
-        """Do what a task file of the role does on one host. Return why it failed, or ''."""
+    def run_task(self, phase: str, host: str, arguments: Any, timeout_s: float = TIMEOUT_S) -> str:
+        """Do what the tasks of a phase do on one host. Return why it failed, or ''."""
         run = self.nodes[host].run
         config = self.cluster.nodes[host].config
-        if task == "wait_members":
+        if phase == "wait_members":
             check = arguments.get("copy_check")
             return "; ".join(service.wait_for_members(run, "steadfast-tomcat", arguments["peers"], timeout_s, check))
-        if task == "drain":
+        if phase == "drain":
             self._drain(arguments)
-        if "restart" in arguments:
-            return service.restart_instances(run, config["tomcat"], arguments["restart"], timeout_s)
-        steps = [arguments[key] for key in ("step", "step_on_success") if key in arguments]
-        return Apache(run, config["balancer"], steps[0]).apply()[1] if steps else ""
+        if phase == "restart":
+            return service.restart_instances(run, config["tomcat"], arguments["instances"], timeout_s)
+        if phase in ("load_apache", "activate"):
+            index = arguments["files_index" if phase == "load_apache" else "index_on_success"]
+            return Apache(run, config["balancer"], index).apply()[1]
+        return ""
 
     def _drain(self, arguments: Any) -> None:
         url = arguments["url"]
@@ -274,9 +275,11 @@ class Site:
         poll(lambda: not any(member.busy for member in read_own()), bool, arguments["drain_seconds"], 0.1)
 
     def apply(self, plan: Plan) -> None:
-        for turn, (task,) in zip(plan.turns, list_turn_tasks("tomcat", plan)):
-            for host, arguments in turn.hosts.items():
-                assert self.run_task(task, host, arguments) == ""
+        for turn in describe_steps(plan.steps, self.nodes)["turns"]:
+            # A host with a Tomcat comes before the balancer.
+            for host, steps in turn["steps"].items():
+                for phase, arguments in steps.items():
+                    assert self.run_task(phase, host, arguments) == ""
         self.variables = self.planned
         for host, node in self.nodes.items():
             node.expected = self.cluster.nodes[host].config["expected"]

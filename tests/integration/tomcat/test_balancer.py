@@ -109,7 +109,7 @@ def test_a_websocket_works_with_the_lines_of_the_docs(site: Any) -> None:
 def test_what_an_operator_has_drained_or_stopped_stays_so(site: Any) -> None:
     member = next(member for member in status.read_members(site.status_url) if member.name == "app2")
     status.set_activation(site.status_url, member, "disabled")
-    assert site.plan().turns == []
+    assert not site.plan().is_rolling
     assert "worker app2 is disabled, by hand" in str(site.wait_until_healthy())
 
     app3 = site.tomcats["app3"]
@@ -138,7 +138,7 @@ def test_an_apache_that_an_operator_has_stopped_stays_so(site: Any) -> None:
     site.nodes["lb"].stop()
     try:
         plan = site.plan(mod_jk_log_level="error")
-        assert plan.turns == []
+        assert not plan.is_rolling
         assert "lb:apache was stopped by hand, and stays stopped" in plan.warnings
         assert "no-balancer-serves" in [finding.rule for finding in site.verify(plan.expected["lb"]["absent"]).errors]
     finally:

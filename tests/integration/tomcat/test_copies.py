@@ -13,6 +13,7 @@ import pytest
 from module_utils.host.process import poll
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.read import sessions
+from tomcat_model import collect_turns
 
 pytestmark = pytest.mark.needs_root
 
@@ -28,13 +29,13 @@ def open_session(site: Any, route: str, query: str) -> Iterator[str]:
 
 
 def test_an_object_that_cannot_be_copied_after_the_plan_stops_the_next_turn(site: Any) -> None:
-    turn = next(turn for turn in site.plan(environment={"GATE": "yes"}).turns if turn.kind == "copies")
+    turn = collect_turns(site.plan(environment={"GATE": "yes"}), "wait_members")[0]
     with open_session(site, "app1", "unserializable"):
         for host, reason in (("app1", "java.lang.Object is not serializable"), ("app2", "lacks attributes in 1")):
-            refusal = site.run_task("wait_members", host, turn.hosts[host], timeout_s=0)
+            refusal = site.run_task("wait_members", host, turn[host], timeout_s=0)
             assert reason in refusal
             assert refusal.endswith("-e ha_accept=session-attributes-not-copied:/shop")
-    assert site.run_task("wait_members", "app1", turn.hosts["app1"]) == ""
+    assert site.run_task("wait_members", "app1", turn["app1"]) == ""
 
 
 @pytest.mark.slow
@@ -54,8 +55,8 @@ def test_a_version_is_removed_only_after_its_sessions_have_ended(site: Any) -> N
 def test_a_version_that_cannot_read_the_sessions_is_rolled_back(site: Any) -> None:
     with open_session(site, "app1", "bits") as cookie:
         plan = site.plan(environment={"JAVA_OPTS": "-Djdk.serialFilter=!java.util.BitSet"})
-        restart = next(turn for turn in plan.turns if turn.kind == "instance")
-        failure = site.run_task("restart", "app1", restart.hosts["app1"])
+        restart = collect_turns(plan, "restart")[0]
+        failure = site.run_task("restart", "app1", restart["app1"])
         assert "runs as it did before" in failure
         assert failure.endswith("-e ha_accept=sessions-not-copied:/shop")
         site.wait_until_healthy()
@@ -85,7 +86,7 @@ def test_tomcats_that_start_at_once_lack_no_session_of_the_role(site: Any) -> No
     for node in site.tomcats.values():
         node.stop(signal.SIGKILL)
         node.process = None
-    (turn,) = (turn for turn in site.plan().turns if turn.kind == "instance")
+    (turn,) = collect_turns(site.plan(), "restart")
     for host in site.tomcats:
         site.cluster.nodes[host].config["tomcat"]["instances"]["main"]["pages"] = {"/shop": ["/shop/cart.jsp"]}
     slow = site.tomcats["app1"]
@@ -96,7 +97,7 @@ def test_tomcats_that_start_at_once_lack_no_session_of_the_role(site: Any) -> No
     for path, origin in hidden.items():
         path.rename(origin)
     for host in ("app2", "app3"):
-        assert site.run_task("restart", host, turn.hosts[host]) == ""
+        assert site.run_task("restart", host, turn[host]) == ""
     gaps = site.read_states()["app3"]["instances"]["main"]["copies"]["gaps"]
-    assert site.run_task("restart", "app1", turn.hosts["app1"]) == ""
+    assert site.run_task("restart", "app1", turn["app1"]) == ""
     assert gaps == []

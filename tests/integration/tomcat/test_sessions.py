@@ -24,6 +24,7 @@ from module_utils.pipeline.planning.policy import judge_health
 from module_utils.systems.tomcat.read import ajp, sessions
 from module_utils.systems.tomcat.read.membership import read_membership
 from module_utils.systems.tomcat.read.state import Query, read_state
+from tomcat_model import collect_turns
 
 pytestmark = pytest.mark.needs_root
 
@@ -271,12 +272,13 @@ def test_a_tomcat_waits_with_its_restart_while_all_peers_are_drained(site: Any) 
 
 @pytest.mark.slow
 def test_a_run_and_a_tomcat_that_restarts_itself_wait_for_each_other(site: Any) -> None:
-    turn = next(turn for turn in site.plan(environment={"GATE": "yes"}).turns if turn.kind == "copies")
-    assert turn.name == "app1/main"
-    assert site.run_task("wait_members", "app2", turn.hosts["app2"]) == ""
+    plan = site.plan(environment={"GATE": "yes"})
+    assert next(iter(collect_turns(plan, "restart")[0])) == "app1"
+    turn = collect_turns(plan, "wait_members")[0]
+    assert site.run_task("wait_members", "app2", turn["app2"]) == ""
     write_without(site, "app1", ["app3"])
     wait_for_obstacle(site, "app3", "a Tomcat is being drained or restarted")
-    assert "it lacks session writes of app1/main" in site.run_task("wait_members", "app3", turn.hosts["app3"], 0)
+    assert "it lacks session writes of app1/main" in site.run_task("wait_members", "app3", turn["app3"], 0)
     site.tomcats["app1"].stop()
     site.tomcats["app1"].start()
     wait_until(lambda: site.tomcats["app3"].own_restarts, "app3 restarts")
@@ -304,7 +306,7 @@ def test_after_writes_on_both_sides_of_a_cut_none_restarts_itself_and_a_restart_
     with pytest.raises(ValidationError, match=r"-e ha_accept=session-writes-lost:app3/main$"):
         site.plan(environment={"CUT": "yes"})
     assert "Its restart loses" in str(site.wait_until_healthy())
-    assert site.plan().turns == []
+    assert not site.plan().is_rolling
 
     plan = site.plan(environment={"CUT": "yes"}, accept=["session-writes-lost:app3/main"])
     assert [step.node for step in plan.rows if "writes" in step.clients] == ["app3/main"]
@@ -312,7 +314,7 @@ def test_after_writes_on_both_sides_of_a_cut_none_restarts_itself_and_a_restart_
     majority_user.click()
     with pytest.raises(AssertionError, match="lost on the way"):
         minority_user.click()
-    assert site.plan(environment={}).turns
+    assert site.plan(environment={}).is_rolling
     assert count_restarts(site) == [0, 0, 0]
 
 

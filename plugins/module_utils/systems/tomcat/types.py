@@ -9,7 +9,7 @@ from typing import Literal, Optional, TypedDict
 from ...host.network import Interfaces
 from ...host.process_unit import ProcessUnit
 from ...host.start_programs import StartPrograms
-from ...pipeline.types import Cluster, CommonParams, CommonState, CommonValidation
+from ...pipeline.types import Cluster, CommonParams, CommonState, CommonValidation, Node
 from .config.catalina.types import Fault, InstanceState, Needs, Peer, TomcatConfig, TomcatInstance, TomcatParams
 from .config.facts import Files
 from .config.mod_jk.types import (
@@ -168,6 +168,8 @@ class Values(TypedDict):
     peers: list[Peer]
     #: hosts that are down on purpose, and what an operator has stopped
     absent: list[str]
+    #: the hosts of recorded instances that are no members, and that the inventory still has
+    former_hosts: list[str]
     #: the Tomcat hosts that are drained after this run
     drained: list[str]
     #: the instances that this run drains or undrains; their workers lose what was set by hand
@@ -224,4 +226,5 @@ class Validation(CommonValidation):
     tmpfiles: str
 
 
+TomcatNode = Node[Params, State, Values, Config, Validation]
 TomcatCluster = Cluster[Params, State, Values, Config, Validation]

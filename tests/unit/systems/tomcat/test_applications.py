@@ -39,7 +39,7 @@ def declare(directory: Path, **descriptors: str) -> list[dict[str, str]]:
 
 def plan_restart(nodes: Nodes, host: str, acceptance: Acceptance) -> Plan:
     cluster = nodes.build_cluster()
-    validations = {**cluster.validations, host: {**UNCHANGED, "instances": {"main": ["differs"]}}}
+    validations = {host: {**UNCHANGED, "instances": {"main": ["differs"]}}}
     return decide(
         TOMCAT, dataclasses.replace(cluster.add_results(validation=validations), request=Request(acceptance))
     ).plan
@@ -52,10 +52,10 @@ def describe_drill(nodes: Nodes) -> Profile:
 def test_the_tomcat_with_the_only_copy_stops_only_with_consent(tmp_path: Path) -> None:
     nodes = Nodes(tmp_path, mod_jk_sites=[{"name": "shop", "mounts": ["/*"], "verify": False}])
     nodes.comparisons = APP1_LACKS
-    assert plan_restart(nodes, "app1", consent()).rows[0].clients == "nothing"
+    assert plan_restart(nodes, "app1", consent()).rows[-1].clients == "nothing"
     with pytest.raises(ValidationError, match=r"-e ha_accept=sessions-not-copied:/shop$"):
         plan_restart(nodes, "app2", Acceptance(["sessions-not-copied:/shop"]))
-    assert "are lost" in plan_restart(nodes, "app2", consent("sessions-not-copied:/shop")).rows[0].clients
+    assert "are lost" in plan_restart(nodes, "app2", consent("sessions-not-copied:/shop")).rows[-1].clients
     assert "Mount one" not in str(judge_states(TOMCAT, nodes.read_states()).not_checked)
 
 
@@ -75,7 +75,7 @@ def test_a_version_with_sessions_is_replaced_only_with_consent(
     old = Nodes(tmp_path, applications=declare(tmp_path, shop=descriptor))
     old.comparisons = dict(zip(("app1", "app2"), reports))
     new = Nodes(tmp_path, applications=declare(tmp_path, **{"shop##2": descriptor}))
-    findings = plan_change(dataclasses.replace(new.build_cluster(), states=old.read_states())).findings
+    findings = plan_change(new.build_cluster().add_results(state=old.read_states())).findings
     assert [finding.name for finding in findings] == (["version-has-sessions:shop"] if refusal else [])
     assert all(refusal in finding.text and finding.refusal == "consent" for finding in findings)
 
@@ -83,7 +83,7 @@ def test_a_version_with_sessions_is_replaced_only_with_consent(
 def test_a_tomcat_that_cannot_compare_is_judged_by_its_log(tmp_path: Path) -> None:
     nodes = Nodes(tmp_path)
     nodes.write_members("app1", "pid {}\nmember 192.0.2.12 4000\n")
-    assert plan_restart(nodes, "app2", consent()).turns
+    assert plan_restart(nodes, "app2", consent()).is_rolling
     nodes.log = "SEVERE [org.apache.catalina.ha.session.DeltaManager] Unable\njava.io.NotSerializableException: a.B"
     with pytest.raises(ValidationError, match="sessions-not-copied:unknown"):
         plan_restart(nodes, "app2", consent())

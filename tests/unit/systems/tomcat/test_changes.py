@@ -208,7 +208,7 @@ def test_a_site_that_is_disabled_is_named() -> None:
     model = copy.copy(start_model())
     model.plan(make_inventory("12"))
     validation = {**model.cluster.nodes["lb"].validation, "apache_action": "reload", "ending_sites": ["wiki"]}
-    cluster = model.cluster.add_results(validation={**model.cluster.validations, "lb": validation})
+    cluster = model.cluster.add_results(validation={"lb": validation})
     assert [step.clients for step in plan_change(cluster).rows] == ["no answer from the site wiki"]
 
 

@@ -45,7 +45,7 @@ def test_each_new_cluster_gets_its_own_key_which_only_root_reads() -> None:
 def test_a_running_cluster_is_not_switched_and_its_plan_names_the_step() -> None:
     model = ClusterModel(CLEAR)
     plan = model.plan(make_inventory("12"))
-    assert (plan.turns, list_keys(model.cluster)) == ([], ["", ""])
+    assert (plan.is_rolling, list_keys(model.cluster)) == (False, ["", ""])
     assert "set tomcat_encryption_enabled: true" in str(plan.warnings)
     assert model.plan(CLEAR).warnings == []
     with pytest.raises(ValidationError, match="ha_accept=replication-changes"):
@@ -122,7 +122,7 @@ def test_an_upgrade_to_a_tomcat_that_encrypts_in_another_way_is_no_rolling_chang
     for host, peer in (("app1", "192.0.2.12"), ("app2", "192.0.2.11")):
         nodes.write_members(host, f"pid {{}}\nformat 1\nkey {KEY}\nencryption without-times\nmember {peer} 4000\n")
     cluster = nodes.build_cluster()
-    validations = dict(cluster.validations)
+    validations = {host: node.validation for host, node in cluster.nodes.items()}
     for host, message_format in zip(("app1", "app2"), installed):
         changes = {"instances": {"main": ["upgraded"]}, "message_formats": {"main": message_format}}
         validations[host] = {**UNCHANGED, **changes}

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import dataclasses
+import hashlib
 import itertools
 from collections.abc import Sequence
 from pathlib import Path
@@ -15,19 +16,23 @@ from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.pipeline.errors import ValidationError
-from module_utils.pipeline.plan import Turn
+from module_utils.pipeline.plan import Plan, Row
 from module_utils.pipeline.refusal import RefusalError
 from module_utils.pipeline.types import Request
 from module_utils.systems.tomcat.change.plan import plan_change
 from module_utils.systems.tomcat.system import TOMCAT
-from pipeline_run import decide
+from pipeline_run import collect_arguments, decide, list_turns
 from role_tasks import list_tasks, list_turn_tasks
 from tomcat_cluster import make_application
-from tomcat_model import ClusterModel, Inventory, list_instances, make_inventory
+from tomcat_model import ClusterModel, Inventory, collect_turns, list_instances, make_inventory
 
 
-def list_restarts(turns: list[Turn]) -> list[dict[str, Any]]:
-    return [arguments["restart"] for turn in turns for arguments in turn.hosts.values() if "restart" in arguments]
+def list_restarts(plan: Plan) -> list[dict[str, Any]]:
+    return [arguments["instances"] for turn in collect_turns(plan, "restart") for arguments in turn.values()]
+
+
+def list_instance_rows(plan: Plan) -> list[Row]:
+    return [row for row in plan.rows if "/" in row.node]
 
 
 inventories = st.builds(
@@ -67,9 +72,9 @@ def test_users_are_served_rightly_after_every_action(old: Any, new: Any, done: i
 def test_unhealthy_tomcats_restart_first_and_do_not_block_the_change(faults: tuple[str, ...]) -> None:
     sick = {f"app{number}/main": fault for number, fault in enumerate(faults, 1) if fault}
     plan = ClusterModel(make_inventory("12"), sick).plan(make_inventory("12", java_options="-Xmx1g"))
-    assert {step.node for step in plan.rows[: len(sick)]} == set(sick)
-    assert len(plan.rows) == 2
-    restarts = list_restarts(plan.turns)
+    assert {row.node for row in list_instance_rows(plan)[: len(sick)]} == set(sick)
+    assert len(list_instance_rows(plan)) == 2
+    restarts = list_restarts(plan)
     assert restarts[0]["peers"] == [] or sick.get(restarts[0]["peers"][0]["id"]) in (None, "fails")
     assert any(restart["failing"] for restart in restarts) == ("fails" in faults and "" not in faults)
 
@@ -82,23 +87,65 @@ def test_a_tomcat_that_left_is_stopped_before_any_other_changes() -> None:
         "remove_instances",
         *["wait_members", "drain", "restart"] * 2,
     ]
-    assert plan.turns[2].hosts["app2"]["host"] == "app1"
+    assert collect_arguments(plan, "remove")["app2"]["host"] == "app1"
+
+
+@pytest.mark.parametrize(("inventory", "target"), [({}, "192.0.2.1"), ({"app1": {}}, "app1")])
+def test_a_host_that_left_is_reached_by_its_name_if_the_inventory_has_it(inventory: Any, target: str) -> None:
+    model = ClusterModel(make_inventory("123"))
+    model.recorded = {name: {**known, "ansible_host": known["address"]} for name, known in model.recorded.items()}
+    model.inventory = inventory
+    plan = model.plan(make_inventory("23"))
+    assert collect_arguments(plan, "remove")["app2"]["target"] == target
+    assert collect_arguments(plan, "remove_secrets") == {"app2": {"hosts": [target]}}
+
+
+@pytest.mark.parametrize(
+    "after",
+    [
+        make_inventory("123", java_options="-Xmx1g"),
+        make_inventory("123", ajp_secret="new"),
+        make_inventory("1234"),
+        make_inventory("23"),
+    ],
+    ids=["options", "secret", "join", "leave"],
+)
+def test_the_plan_after_its_first_step_is_the_rest(after: Inventory) -> None:
+    """The balancer has a row until the last restart, and a host that has left has one until the record is saved."""
+
+    def list_restart_rows(plan: Plan) -> list[Row]:
+        return [step.row for step in plan.steps if step.phase.key == "restart"]
+
+    model = ClusterModel(make_inventory("123"))
+    plan = model.plan(after)
+    rest = list_restart_rows(plan)
+    assert len(rest) == len(after["hosts"])
+    while rest:
+        last_turn = next(step.turn for step in plan.steps if step.phase.key == "restart")
+        count = max(number for number, step in enumerate(plan.steps, 1) if step.turn is last_turn)
+        for action in model.list_actions(Plan(plan.steps[:count])):
+            model.apply_action(*action)
+            model.check()
+        plan = model.plan(after)
+        del rest[0]
+        assert list_restart_rows(plan) == rest
+    model.recorded = model.cluster.nodes["lb"].config["expected"]["tomcats"]
+    assert not model.plan(after).steps
 
 
 def test_before_each_drain_every_running_tomcat_has_to_list_every_other() -> None:
-    turns = (
-        ClusterModel(make_inventory("123"), {"app3/main": "down"})
-        .plan(make_inventory("1234", java_options="-Xmx1g"))
-        .turns
+    plan = ClusterModel(make_inventory("123"), {"app3/main": "down"}).plan(
+        make_inventory("1234", java_options="-Xmx1g")
     )
+    turns = [list(steps) for turn, steps in itertools.groupby(plan.steps, lambda step: step.turn) if turn]
     running = {"app1", "app2"}
-    for previous, turn in zip(turns, turns[1:]):
-        if turn.kind == "drain":
-            assert previous.kind == "copies"
-            waits = {host: {peer["id"] for peer in entry["peers"]["main"]} for host, entry in previous.hosts.items()}
+    for previous, steps in zip(turns, turns[1:]):
+        if steps[0].phase.key == "drain":
+            (arguments,) = collect_turns(Plan(previous), "wait_members")
+            waits = {host: {peer["id"] for peer in entry["peers"]["main"]} for host, entry in arguments.items()}
             assert waits == {host: {f"{other}/main" for other in running - {host}} for host in running}
-        running.update(restart["host"] for restart in list_restarts([turn]))
-    assert [turn.kind for turn in turns].count("drain") == 2
+        running.update(restart["host"] for restart in list_restarts(Plan(steps)))
+    assert len(collect_turns(plan, "drain")) == 2
 
 
 def test_a_worker_that_an_operator_has_drained_is_no_spare() -> None:
@@ -115,12 +162,14 @@ def test_a_host_with_a_new_name_is_not_stopped() -> None:
 
 def test_two_instances_of_one_host_take_turns() -> None:
     two = [{"name": "a"}, {"name": "b"}]
-    steps = (
-        ClusterModel(make_inventory("1", instances=two))
-        .plan(make_inventory("1", instances=two, java_options="-Xmx1g"))
-        .rows
+    plan = ClusterModel(make_inventory("1", instances=two)).plan(
+        make_inventory("1", instances=two, java_options="-Xmx1g")
     )
-    assert [(step.node, step.clients) for step in steps] == [("app1/a", "nothing"), ("app1/b", "nothing")]
+    assert [(row.node, row.clients) for row in plan.rows] == [
+        ("lb", "nothing"),
+        ("app1/a", "nothing"),
+        ("app1/b", "nothing"),
+    ]
 
 
 def test_the_only_tomcat_of_an_application_waits_until_another_has_it() -> None:
@@ -140,9 +189,9 @@ def test_a_tomcat_that_is_down_keeps_its_secret_at_the_balancer() -> None:
 
 def test_after_a_failed_restart_the_balancer_goes_back_to_the_old_secret() -> None:
     model = ClusterModel(make_inventory("12"))
-    turn = next(turn for turn in model.plan(make_inventory("12", ajp_secret="new")).turns if turn.kind == "instance")
-    assert list(turn.hosts) == ["app1", "app2", "lb"]
-    model.load(turn.hosts["lb"]["step_on_failure"])
+    activation = collect_turns(model.plan(make_inventory("12", ajp_secret="new")), "activate")[0]["lb"]
+    assert activation["tomcat_host"] == "app1"
+    model.load(activation["index_on_failure"])
     assert list(model.find_serving_state()) == ["app1/main", "app2/main"]
     model.check()
 
@@ -161,12 +210,12 @@ def test_a_plain_workers_file_allows_a_restart_but_no_new_secret(tmp_path: Path)
 
     model = ClusterModel(with_plain_file("old"))
     more = [make_application("shop"), make_application("cart")]
-    assert len(list_restarts(model.plan(with_plain_file("old", applications=more)).turns)) == 2
+    assert len(list_restarts(model.plan(with_plain_file("old", applications=more)))) == 2
     with pytest.raises(
         ValidationError, match=r"lb: workers.properties:\d+ .*app1 would get its new secret before app1/main"
     ):
         model.plan(with_plain_file("new"))
-    assert model.plan(with_plain_file("new"), accept=["files-do-not-fit:secret"]).turns[0].name == "all Tomcats"
+    assert list_turns(model.plan(with_plain_file("new"), accept=["files-do-not-fit:secret"]))[0] == "all Tomcats"
 
 
 def list_refused(model: ClusterModel, variables: Inventory, accept: Sequence[str] = ()) -> list[str]:
@@ -210,7 +259,7 @@ def test_each_risk_needs_its_own_consent(before: str, after: str, variables: dic
     assert any("an interruption" in step.clients for step in plan.rows)
     for action in model.list_actions(plan):
         # Only what restarts all at once is not drained.
-        if action[0] == "stop" and "all Tomcats" in [turn.name for turn in plan.turns]:
+        if action[0] == "stop" and "all Tomcats" in list_turns(plan):
             model.drained = list(model.balancer.workers.workers)
         model.apply_action(*action)
     assert model.running == list_instances(model.cluster)
@@ -221,8 +270,11 @@ def test_a_restart_without_a_spare_does_not_wait_for_one_and_leaves_the_others_r
     model = ClusterModel(make_inventory("12"))
     model.switched = {"app2": "stopped"}
     plan = model.plan(make_inventory("12", java_options="-Xmx1g"), accept=["restart-without-spare:app1/main"])
-    assert {step.node: "interruption" in step.clients for step in plan.rows} == {"app1/main": True, "app2/main": False}
-    waits = {turn.name: turn.hosts["lb"]["spare_seconds"] for turn in plan.turns if turn.kind == "drain"}
+    assert {row.node: "interruption" in row.clients for row in list_instance_rows(plan)} == {
+        "app1/main": True,
+        "app2/main": False,
+    }
+    waits = {step.subject: step.arguments["spare_seconds"] for step in plan.steps if step.phase.key == "drain"}
     assert waits == {"app1/main": 0, "app2/main": 120}
 
 
@@ -283,3 +335,31 @@ def test_the_plan_names_the_packages_and_the_account() -> None:
     packages, account = plan_change(model.cluster).install_rows
     assert "java, tomcat10-common" in packages.reason
     assert account.action == "install group tomcat, user tomcat"
+
+
+@pytest.mark.parametrize(("source", "phase"), [("url", "download_source"), ("file", "copy_source")])
+def test_each_missing_part_has_its_steps(source: str, phase: str, tmp_path: Path) -> None:
+    (tmp_path / "empty").touch()
+    archive = {source: str(tmp_path / "empty"), "checksum": f"sha256:{hashlib.sha256().hexdigest()}"}
+    inventory = make_inventory("12", mod_jk_source=archive)
+    model = ClusterModel(inventory)
+    model.plan(inventory)
+    nodes = model.cluster.nodes
+    nodes["lb"].validation.update(missing=["Apache", "mod_jk", "tmpfiles"], packages=["mod_ssl"], tmpfiles="d /run/a")
+    nodes["app1"].validation.update(
+        missing=["directories", "applications", "units"], applications=["shop"], units=["a"]
+    )
+    plan = decide(TOMCAT, model.cluster).plan
+    assert [step.phase.key for step in plan.steps] == [
+        "applications", "packages", "default_certificate", "build", phase, "directories", "units", "tmpfiles",
+    ]  # fmt: skip
+    assert [row.node for row in plan.install_rows] == ["app1", "lb", "app1", "lb"]
+
+
+def test_no_tomcat_stops_without_consent_if_one_cannot_send_changed_values(monkeypatch: pytest.MonkeyPatch) -> None:
+    model = ClusterModel(make_inventory("12"))
+    states = model.read_states(["app1", "app2"])
+    copies = {"session_counts": {}, "gaps": [], "errors": [], "is_partial": False, "lacks_resending": True}
+    states["app2"]["instances"]["main"]["copies"] = copies
+    monkeypatch.setattr(model, "read_states", lambda _hosts: states)
+    assert list_refused(model, make_inventory("12", java_options="-Xmx1g")) == ["sessions-not-copied:unknown"]

@@ -226,6 +226,27 @@ def test_what_contradicts_itself_is_refused(variables: dict[str, Any], message: 
         render_cluster(**variables)
 
 
+@pytest.mark.parametrize(
+    ("variables", "code", "name"),
+    [
+        ({"quiet_seconds": 90, "drain_seconds": 10}, "conflict", "tomcat_quiet_seconds"),
+        ({"former_units": ["tomcat"]}, "wrong-format", "tomcat_former_units"),
+        ({"environment": {"CATALINA_HOME": "/a"}}, "conflict", "tomcat_environment"),
+        ({"environment": {"a-b": "c"}}, "bad-character", "tomcat_environment"),
+        ({"http_options": {"maxThread": 1}}, "unknown-key", "tomcat_http_options"),
+        ({"send_options": 200}, "out-of-range", "tomcat_send_options"),
+        ({"writable_dirs": ["/home/a"]}, "unsupported", "tomcat_writable_dirs"),
+        ({"mod_jk_status_worker": "loadbalancer"}, "conflict", "mod_jk_status_worker"),
+        ({"mod_jk_worker_overrides": {"app1": "stopped"}}, "wrong-type", "mod_jk_worker_overrides"),
+        ({"mod_jk_uri_map": ["jsp"]}, "wrong-format", "mod_jk_uri_map"),
+    ],
+)
+def test_an_error_has_a_code_and_names_its_variable(variables: dict[str, Any], code: str, name: str) -> None:
+    with pytest.raises(ValidationError) as error:
+        render_cluster(**variables)
+    assert error.value.causes == [(code, name)]
+
+
 def test_likely_mistakes_give_warnings() -> None:
     assert list_warnings() == []
     sites = [{"name": "a", "port": 443, "mounts": ["/shop/"]}]

@@ -43,7 +43,7 @@ def test_a_drained_host_gets_no_users_until_undrain() -> None:
     assert not list_tasks("tomcat", model.plan(THREE))
     assert not list_tasks("tomcat", model.plan(THREE, Request(verb="drain", node="app2")), "drain")
     restart = play(model, THREE, Request(verb="restart"), idle="app2/main")
-    assert [step.node for step in restart.rows] == ["app2/main", "app1/main", "app3/main", "lb"]
+    assert [row.node for row in restart.rows] == ["lb", "app2/main", "app1/main", "app3/main", "lb"]
     play(model, THREE, Request(verb="undrain", node="app2"))
     assert "app2/main" in model.find_serving_state()
     assert not list_tasks("tomcat", model.plan(THREE, Request(verb="undrain", node="app2")), "undrain")
@@ -67,7 +67,7 @@ def test_undrain_waits_for_a_healthy_tomcat() -> None:
 def test_the_only_balancer_needs_consent_and_its_tomcats_are_drained() -> None:
     inventory = {"hosts": {"app1": {"address": "192.0.2.1"}, "lb": {"address": "192.0.2.2"}}}
     plan = play(ClusterModel(inventory), inventory, Request(verb="drain", node="lb"), idle="lb/main")
-    assert plan.turns
+    assert plan.is_rolling
     assert plan.consent
     assert "moves no VIP" in plan.report
 

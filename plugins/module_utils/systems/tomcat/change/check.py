@@ -28,7 +28,7 @@ def parse_instances(cluster: TomcatCluster) -> dict[str, ParsedInstance]:
     """Return the instances of this run with their parsed server.xml. Raises ValidationError."""
     instances = {}
     errors = []
-    for instance in next(iter(cluster.values.values()))["instances"]:
+    for instance in next(iter(cluster.nodes.values())).values["instances"]:
         config = cluster.nodes[instance["host"]].config["tomcat"] if instance["host"] in cluster.nodes else None
         if config:
             try:
@@ -44,7 +44,7 @@ def check_configs(cluster: TomcatCluster) -> list[str]:
     instances = parse_instances(cluster)
     errors = catalina.check_across_instances(instances)
     warnings = []
-    has_peers = len(next(iter(cluster.values.values()))["peers"]) > 1
+    has_peers = len(next(iter(cluster.nodes.values())).values["peers"]) > 1
     for parsed in instances.values():
         tomcat = cluster.nodes[parsed.instance["host"]].params["tomcat"]
         errors += catalina.check_server(parsed, bool(tomcat and tomcat["settings"]["cluster_enabled"]))

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 
 from ..config.catalina.names import is_found_unit
@@ -12,7 +12,7 @@ from ..config.mod_jk.parser import ParsedBalancer, find_worker, parse_rendered
 from ..config.mod_jk.types import Page
 from ..config.ports import is_loopback
 from ..config.rollout import ANY_PATH, Batch, Rollout
-from ..types import TomcatCluster
+from ..types import TomcatCluster, TomcatNode
 from .catalina.check import ParsedInstance
 
 NOTHING = "nothing"
@@ -51,16 +51,8 @@ def list_restart_effects(
             yield "connections to its HTTP port end"
 
 
-def list_stale_values(rollout: Rollout, ids: Collection[str]) -> Iterator[str]:
-    """Yield the effect if one of these instances has sessions, and cannot send their changed values before it stops."""
-    reports = [state["copies"] for name, state in rollout.instances.items() if name in ids]
-    if any(copies and copies.get("lacks_resending") and any(copies["session_counts"].values()) for copies in reports):
-        yield "session values that were changed without setAttribute are lost"
-
-
-def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
+def list_reload_effects(node: TomcatNode) -> Iterator[str]:
     """Yield what clients notice when a balancer gets its new files."""
-    node = cluster.nodes[host]
     state = node.state["balancer"]
     config = node.config
     if node.validation["apache_action"] == "restart":
@@ -69,7 +61,7 @@ def list_reload_effects(cluster: TomcatCluster, host: str) -> Iterator[str]:
     if not state or not config["balancer"] or not config["expected"]["balancer"]:
         return
     parsed = parse_rendered(config["balancer"]["steps"][0])
-    pages = _list_mounted_pages(cluster, host, parsed)
+    pages = _list_mounted_pages(node, parsed)
     unserved = [
         _format_page(page, name) for page in pages for name in page["names"] if not _is_page_served(parsed, page, name)
     ]
@@ -114,10 +106,11 @@ def list_ending_pages(cluster: TomcatCluster, rollout: Rollout) -> Iterator[str]
     paths = {path for state in rollout.instances.values() for path in state["paths"]}
     staying = rollout.list_served_paths(list(rollout.instances)).difference(list_ending_paths(rollout))
     for host, parsed in balancers.items():
-        state = cluster.nodes[host].state["balancer"]
-        if not (state and state["running"]) or cluster.nodes[host].validation["apache_action"] == "none":
+        node = cluster.nodes[host]
+        state = node.state["balancer"]
+        if not (state and state["running"]) or node.validation["apache_action"] == "none":
             continue
-        for page in _list_mounted_pages(cluster, host, parsed):
+        for page in _list_mounted_pages(node, parsed):
             owners = [path for path in paths if f"{page['path']}/".startswith(f"{path}/")]
             if max(owners, key=len, default=ANY_PATH) not in staying:
                 continue
@@ -126,9 +119,8 @@ def list_ending_pages(cluster: TomcatCluster, rollout: Rollout) -> Iterator[str]
                     yield _format_page(page, name)
 
 
-def _list_mounted_pages(cluster: TomcatCluster, host: str, parsed: ParsedBalancer) -> list[Page]:
+def _list_mounted_pages(node: TomcatNode, parsed: ParsedBalancer) -> list[Page]:
     """Return the present pages of a balancer that depend on its new files."""
-    node = cluster.nodes[host]
     state = node.state["balancer"]
     # An adoption may leave the mounts where they were.
     if not state or (node.params["former_units"] and not any(site.mounts for site in parsed.sites)):

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
@@ -114,8 +115,9 @@ def check_removals(rollout: Rollout, leaving: Sequence[str]) -> Iterator[Finding
 def check_active_workers(cluster: TomcatCluster, rollout: Rollout) -> Iterator[Finding]:
     """Yield the running balancers that a change leaves without an active worker."""
     for host, workers in rollout.workers.items():
-        state = cluster.nodes[host].state["balancer"]
-        changes = cluster.nodes[host].validation["apache_action"] != "none"
+        node = cluster.nodes[host]
+        state = node.state["balancer"]
+        changes = node.validation["apache_action"] != "none"
         if state and state["workers"] and changes and all(use["activation"] != "active" for use in workers.values()):
             text = "it would have no active worker, and users would get 503"
             remedy = "Remove an activation from mod_jk_worker_overrides, or activate a worker that was drained by hand"
@@ -214,6 +216,10 @@ def check_copies(rollout: Rollout, ignored: Collection[str]) -> Iterator[Finding
         if not copies or name not in rollout.targets:
             continue
         yield from refuse_gaps(name, copies, ignored)
+        if copies.get("lacks_resending"):
+            reason = "it cannot send the values that were changed in place"
+            remedy = "First run steadfast.ha.tomcat with version 3.0.0 of the collection"
+            yield replace(refuse_unknown(name, reason), remedy=remedy)
         for fault in state["faults"]:
             if copies["is_partial"] and fault["rule"] == "replication-errors":
                 yield refuse_unknown(name, fault["text"])

@@ -4,29 +4,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TypedDict
 
 from ....host.availability import PackageRequest, build_request
-from ....pipeline.plan import Plan, Step, add_packages
+from ....pipeline.plan import Plan, Step
 from ..config.catalina.encryption import is_encrypted
-from ..config.mod_jk.types import TMPFILES_FILE
 from ..config.replication_key import get_switch
 from ..config.states import list_stopped_by_hand
 from ..types import Config, Expected, Params, TomcatCluster, Validation
+from .installation import plan_programs, plan_support
+from .phases import Phase
 from .rolling import RollingChange
-
-#: what the checks of the files need
-_PACKAGES = ("Tomcat", "Apache", "mod_jk", "applications")
-
-
-class Details(TypedDict):
-    """What the task files read from the plan."""
-
-    installs_packages: bool
-    #: whether the test of the files needs the user and the directories
-    needs_second_test: bool
-    #: whether a host has to save what health checks expect
-    records: bool
 
 
 def plan_change(cluster: TomcatCluster) -> Plan:
@@ -36,20 +25,11 @@ def plan_change(cluster: TomcatCluster) -> Plan:
     if obstacles := change.obstacles:
         change = RollingChange(cluster)
         change.plan_all_at_once()
-    package_steps, other_steps = (_list_install_steps(cluster, is_package) for is_package in (True, False))
-    validations = cluster.validations.values()
-    details = Details(
-        installs_packages=bool(package_steps),
-        needs_second_test=any(validation["needs_second_test"] for validation in validations),
-        records=not all(validation["is_recorded"] for validation in validations),
-    )
+    nodes = list(cluster.nodes.values())
+    steps = [step for node in nodes for step in plan_programs(node)]
+    steps += [step for node in nodes for step in plan_support(node)]
     return Plan(
-        install_steps=[*package_steps, *other_steps],
-        package_steps=package_steps,
-        steps=change.steps,
-        has_unlisted_work=details["records"],
-        details=details,
-        turns=change.turns,
+        steps=[*steps, *change.steps, *plan_record(cluster, list(cluster.nodes))],
         findings=list({repr(finding): finding for finding in (*obstacles, *change.findings)}.values()),
         new_hosts=[host for host, state in cluster.states.items() if not state["daemons"]],
         warnings=_list_warnings(cluster, change),
@@ -72,19 +52,12 @@ def build_expected(cluster: TomcatCluster) -> dict[str, InfoArguments]:
     }
 
 
-def _list_install_steps(cluster: TomcatCluster, is_package: bool) -> list[Step]:
-    steps = []
-    for host, node in cluster.nodes.items():
-        tomcat = node.config["tomcat"]
-        missing = [name for name in node.validation["missing"] if (name in _PACKAGES) == is_package]
-        labels = {"tmpfiles": TMPFILES_FILE}
-        if tomcat:
-            labels.update({name: f"{name} {tomcat['user']}" for name in ("user", "group")})
-        names = [labels.get(name, name) for name in missing]
-        if names:
-            reason = add_packages("missing", node.validation["packages"] if is_package else [])
-            steps.append(Step(host, f"install {', '.join(names)}", reason))
-    return steps
+def plan_record(cluster: TomcatCluster, hosts: Sequence[str]) -> list[Step]:
+    """Return the steps that save what health checks expect, on those of these hosts that have something else."""
+    outdated = [host for host in hosts if not cluster.nodes[host].validation["is_recorded"]]
+    subject = "all" if len(outdated) == len(cluster.members) else ", ".join(outdated)
+    action = "save what health checks expect"
+    return [Step(Phase.RECORD, host, action, "for later runs", subject=subject) for host in outdated]
 
 
 def _warn_of_clear_text(cluster: TomcatCluster, change: RollingChange) -> list[str]:
@@ -123,7 +96,7 @@ def _list_warnings(cluster: TomcatCluster, change: RollingChange) -> list[str]:
                 f"{host}: the files of Apache are not changed. Run this again as soon as you have started it"
             )
     absent = [host for host in cluster.members if host not in cluster.nodes]
-    if absent and change.turns:
+    if absent and change.steps:
         warnings.append(f"{', '.join(absent)}: not changed. Run this again as soon as it is back")
     return warnings
 

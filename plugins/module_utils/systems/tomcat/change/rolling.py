@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Builds the turns of a change.
+"""Builds the steps of a change, each in its turn.
 
 One rule orders it: a balancer speaks to each Tomcat as that Tomcat is at the moment. So the balancers go first, and
 load the next step of their files after each restart. ``schedule.py`` has worked out these steps.
@@ -9,25 +9,29 @@ load the next step of their files after each restart. ``schedule.py`` has worked
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Optional
 
 from ....catalogue.finding import Finding
 from ....pipeline.endings import refuse_other_member
 from ....pipeline.errors import shorten_reasons
-from ....pipeline.plan import Step, Turn
+from ....pipeline.phases import RemoveSecrets, SharedPhase
+from ....pipeline.plan import BasePhase, Row, Step, Turn
+from ....pipeline.types import Arguments
 from ..config.catalina.types import CopyCheck, Restart
 from ..config.mod_jk.parser import parse_rendered
 from ..config.mod_jk.types import WorkerUse
 from ..config.rollout import Batch, Rollout
 from ..config.states import collect_instances, list_new_message_formats, list_peers_lacking_writes
 from ..read.instances import describe_server
-from ..types import ScheduleEntry, TomcatCluster
+from ..types import ScheduleEntry, TomcatCluster, TomcatNode
 from . import gates
 from .check import parse_instances
-from .effects import join_effects, list_reload_effects, list_restart_effects, list_stale_values
-from .turns import DrainTurn, LoadTurn, MembersTurn, RemoveTurn, RestartTurn
+from .effects import join_effects, list_reload_effects, list_restart_effects
+from .phases import Activate, Drain, LoadApache, Phase, Remove, RestartInstances, WaitMembers
 
 _INTERRUPTION = "an interruption; sessions end"
+_LEAVES = "no longer in the inventory"
 
 
 def _to_instance_names(ids: Sequence[str]) -> list[str]:
@@ -38,8 +42,18 @@ def _apply_manual_activations(workers: Mapping[str, WorkerUse], switched: Mappin
     return {name: {**use, "activation": switched.get(name, use["activation"])} for name, use in workers.items()}
 
 
+def _describe_load(node: TomcatNode) -> Row:
+    """Return the row for a balancer that loads its files."""
+    apache_action = node.validation["apache_action"]
+    if apache_action == "none":
+        return Row(node.host, "update workers", "Tomcats change")
+    action = "activate workers" if apache_action == "activate" else f"{apache_action} Apache"
+    reason = shorten_reasons(node.validation["apache_reasons"])
+    return Row(node.host, action, reason, join_effects([*list_reload_effects(node)]))
+
+
 class RollingChange:
-    """Goes through a change on a model, and collects its ``steps`` and ``turns``."""
+    """Goes through a change on a model, and collects its ``steps``."""
 
     def __init__(self, cluster: TomcatCluster) -> None:
         self._cluster = cluster
@@ -77,7 +91,8 @@ class RollingChange:
         }
         states = {host: cluster.nodes[host].state for host in cluster.members if host in cluster.nodes}
         self.rollout = Rollout(states, targets, workers, self._reasons)
-        values = next(iter(cluster.values.values()))
+        values = next(iter(cluster.nodes.values())).values
+        self._values = values
         order = values["order"]
         self._peers = values["peers"]
         self.rollout.batches.sort(key=lambda batch: min(map(order.index, batch.start)))
@@ -88,7 +103,6 @@ class RollingChange:
         #: why no rolling change is possible; see ``plan_all_at_once``
         self.obstacles: list[Finding] = []
         self.steps: list[Step] = []
-        self.turns: list[Turn] = []
         #: instances whose members no turn can wait for
         self.unchecked_members: list[str] = []
         #: instances that the turns so far have restarted or removed
@@ -100,8 +114,19 @@ class RollingChange:
         names = {application["name"] for application in applications if application["is_distributable"] is False}
         return sorted(names.union(*(node.validation["not_replicated"] for node in self._cluster.nodes.values())))
 
+    def _add_steps(self, phase: BasePhase, row: Row, turn: Turn, arguments: Mapping[str, Arguments]) -> None:
+        """Add a step with the words of ``row`` for each host that has arguments."""
+        for host, own_arguments in arguments.items():
+            self.steps.append(Step(phase, host, row.action, row.reason, row.clients, row.node, own_arguments, turn))
+
+    def _add_restart(self, row: Row, turn: Turn, instances: Restart) -> None:
+        """Add the step that starts, restarts or removes instances of one host, or that writes their files."""
+        host = instances["host"]
+        arguments = RestartInstances(instances=instances, timeout=self._cluster.nodes[host].params["settle_timeout"])
+        self._add_steps(Phase.RESTART, row, turn, {host: arguments})
+
     def plan(self) -> None:
-        """Fill ``steps``, ``turns``, ``findings`` and ``obstacles`` for a change of one instance at a time."""
+        """Fill ``steps``, ``findings`` and ``obstacles`` for a change of one instance at a time."""
         rollout = self.rollout
         if not any(state["answers"] for state in rollout.instances.values()):
             self.plan_all_at_once()
@@ -120,10 +145,10 @@ class RollingChange:
             self._plan_restart(rollout.batches[0])
 
     def plan_all_at_once(self) -> None:
-        """Fill ``steps``, ``turns`` and ``findings`` for a change that keeps no session."""
+        """Fill ``steps`` and ``findings`` for a change that keeps no session."""
         self._plan_removals(self._plan_start(), drain_seconds=None)
         self._plan_restart_all_at_once()
-        self._plan_apache_loads(is_forced=bool(self.turns))
+        self._plan_apache_loads(is_forced=bool(self.steps))
 
     def _plan_start(self) -> dict[str, str]:
         """Plan what each kind of change begins with. Return the instances that leave."""
@@ -149,8 +174,7 @@ class RollingChange:
             if names := node.validation["stopped_instances"]:
                 ids = ", ".join(f"{host}/{name}" for name in names)
                 restart: Restart = {**self._build_restart_arguments(Batch(host, [], []), []), "write": names}
-                self.turns.append(Turn(ids, {host: RestartTurn(tomcat_hosts=[host], restart=restart)}, kind="instance"))
-                self.steps.append(Step(ids, "write files, leave stopped", "stopped by hand"))
+                self._add_restart(Row(ids, "write files, leave stopped", "stopped by hand"), Turn(ids), restart)
 
     def _find_leaving_instances(self) -> dict[str, str]:
         """Return the instances that the inventory no longer has, with the address for Ansible.
@@ -160,7 +184,7 @@ class RollingChange:
         cluster = self._cluster
         rollout = self.rollout
         own_addresses = {name for state in cluster.states.values() for name in ("127.0.0.1", *state["names"])}
-        own_addresses.update(instance["address"] for instance in next(iter(cluster.values.values()))["instances"])
+        own_addresses.update(instance["address"] for instance in self._values["instances"])
         leaving = {
             name: known["ansible_host"]
             for state in cluster.states.values()
@@ -196,22 +220,17 @@ class RollingChange:
             [host] for host, action in actions.items() if host not in starting and (action != "none" or is_forced)
         ]
         for hosts in filter(None, [starting, *running]):
-            arguments = {host: LoadTurn(step=self._get_files_index(host)) for host in hosts}
-            self.turns.append(Turn(", ".join(hosts), arguments, kind="balancer"))
+            turn = Turn(", ".join(hosts))
             for host in hosts:
-                if actions[host] != "none":
-                    action = "activate workers" if actions[host] == "activate" else f"{actions[host]} Apache"
-                    reason = shorten_reasons(self._cluster.nodes[host].validation["apache_reasons"])
-                    self.steps.append(
-                        Step(host, action, reason, join_effects([*list_reload_effects(self._cluster, host)]))
-                    )
+                arguments = LoadApache(files_index=self._get_files_index(host))
+                self._add_steps(Phase.LOAD_APACHE, _describe_load(self._cluster.nodes[host]), turn, {host: arguments})
 
-    def _build_drain_arguments(self, names: list[str], url: str, needs_spare: bool) -> DrainTurn:
+    def _build_drain_arguments(self, names: list[str], url: str, needs_spare: bool) -> Drain:
         """Return the arguments with which mod_jk_worker drains these workers.
 
         Sessions that are replicated go on elsewhere. Other users get time to finish.
         """
-        return DrainTurn(
+        return Drain(
             names=names,
             url=self._params["status_url"] or url,
             activation="stopped" if self.has_cluster else "disabled",
@@ -231,8 +250,8 @@ class RollingChange:
             names = [name for name, worker in workers.items() if worker["instance"] in leaving]
             if balancer and names:
                 drains[host] = self._build_drain_arguments(names, balancer["status_url"], needs_spare=False)
-        if drains:
-            self.turns.append(Turn(", ".join(leaving), drains, kind="drain"))
+        row = Row(", ".join(leaving), "let its users finish", _LEAVES)
+        self._add_steps(Phase.DRAIN, row, Turn(row.node), drains)
 
     def _plan_removals(self, leaving: Mapping[str, str], drain_seconds: Optional[int]) -> None:
         """Add a turn for each host that stops its instances that have left the inventory. None: without a drain."""
@@ -241,15 +260,16 @@ class RollingChange:
         has_spare = not any(gates.check_removals(self.rollout, list(leaving)))
         for host in dict.fromkeys(name.rpartition("/")[0] for name in leaving):
             ids = [name for name in leaving if name.rpartition("/")[0] == host]
-            arguments = RemoveTurn(
+            acting_host = host if host in cluster.nodes else cluster.shared_params["host"]
+            is_member = host in cluster.members
+            arguments = Remove(
                 host=host,
-                address=leaving[ids[0]],
+                target=host if is_member or host in self._values["former_hosts"] else leaving[ids[0]],
                 names=_to_instance_names(ids),
-                members=[] if host in cluster.members else list(cluster.members),
+                members=[] if is_member else list(cluster.members),
+                service_name=cluster.nodes[acting_host].params["service_name"],
                 drain_seconds=drain_seconds or 0,
             )
-            acting_host = host if host in cluster.nodes else cluster.shared_params["host"]
-            self.turns.append(Turn(", ".join(ids), {acting_host: arguments}, kind="removal"))
             if drain_seconds is None:
                 action = "stop"
                 clients = "its sessions may end" if has_spare else _INTERRUPTION
@@ -257,7 +277,12 @@ class RollingChange:
                 action = "drain, stop"
                 effects = [*self._check_session_write_loss(ids), self._describe_session_loss(ids)]
                 clients = join_effects(effects if has_spare else [_INTERRUPTION, *effects])
-            self.steps.append(Step(", ".join(ids), action, "no longer in the inventory", clients))
+            turn = Turn(", ".join(ids))
+            self._add_steps(Phase.REMOVE, Row(turn.name, action, _LEAVES, clients), turn, {acting_host: arguments})
+            if not is_member:
+                row = Row(host, "remove its secrets", _LEAVES)
+                secrets = RemoveSecrets(hosts=[arguments["target"]])
+                self._add_steps(SharedPhase.REMOVE_SECRETS, row, turn, {acting_host: secrets})
         for name in leaving:
             self.rollout.instances.pop(name, None)
 
@@ -277,8 +302,7 @@ class RollingChange:
         check = self._build_copy_check(ids)
         findings = list(gates.check_copies(self.rollout, check["ignored"])) if check else []
         self.findings += findings
-        effects = ["sessions without a copy are lost"] if findings else []
-        return effects + list(list_stale_values(self.rollout, ids) if check else ())
+        return ["sessions without a copy are lost"] if findings else []
 
     def _build_copy_check(self, ids: Sequence[str]) -> Optional[CopyCheck]:
         """Return how to judge the copies before these instances stop. None if their sessions cannot stay anyway."""
@@ -348,41 +372,37 @@ class RollingChange:
         unchecked = [name for name in clustered if not self.rollout.reports_members(name)]
         self.unchecked_members = self.unchecked_members or unchecked
         copy_check = self._build_copy_check(ids)
-        arguments: dict[str, MembersTurn] = {}
+        arguments: dict[str, WaitMembers] = {}
         for name in filter(self.rollout.reports_members, clustered):
             host, _slash, own_name = name.rpartition("/")
             peers = [peer for peer in self._peers if needs_members and peer["id"] in clustered and peer["id"] != name]
             if peers or copy_check:
-                arguments.setdefault(host, MembersTurn(peers={}, copy_check=copy_check))["peers"][own_name] = peers
-        if arguments:
-            self.turns.append(Turn(turn_name, arguments, kind="copies"))
+                arguments.setdefault(host, WaitMembers(peers={}, copy_check=copy_check))["peers"][own_name] = peers
+        turn = Turn(turn_name)
+        self.steps += [Step(Phase.WAIT_MEMBERS, host, arguments=wait, turn=turn) for host, wait in arguments.items()]
 
-    def _add_step(self, batch: Batch, action: str, clients: str) -> Step:
-        """Add the row for a batch of instances to the printed plan, and return it."""
+    def _describe_batch(self, batch: Batch, action: str, clients: str) -> Row:
+        """Return the row for a batch of instances."""
         reasons = [f"it replaces {name}" for name in batch.remove]
         reasons = reasons or list(dict.fromkeys(reason for name in batch.start for reason in self._reasons[name]))
         is_running = any(state["running"] for name, state in self.rollout.instances.items() if name in batch.ids)
         clients = clients if self.rollout.list_served_paths(batch.ids) else "nothing"
-        self.steps.append(
-            Step(", ".join(batch.start), action if is_running else "start", shorten_reasons(reasons), clients)
-        )
-        return self.steps[-1]
+        return Row(", ".join(batch.start), action if is_running else "start", shorten_reasons(reasons), clients)
 
     def _plan_restart_all_at_once(self) -> None:
+        """Add one turn for all instances. Each step has all those of its host, which restart together."""
         by_host: dict[str, Batch] = {}
         for batch in self.rollout.batches:
-            self._add_step(batch, "restart, all at once", _INTERRUPTION)
             earlier = by_host.get(batch.host, Batch(batch.host, [], []))
             by_host[batch.host] = Batch(batch.host, earlier.start + batch.start, earlier.remove + batch.remove)
-        arguments = {host: RestartTurn(tomcat_hosts=list(by_host)) for host in self._cluster.nodes}
-        for host, batch in by_host.items():
-            arguments[host]["restart"] = self._build_restart_arguments(batch, [])
-        if by_host:
-            self.turns.append(Turn("all Tomcats", arguments, kind="instance"))
+        turn = Turn("all Tomcats")
+        for batch in self.rollout.batches:
+            row = self._describe_batch(batch, "restart, all at once", _INTERRUPTION)
+            self._add_restart(row, turn, self._build_restart_arguments(by_host[batch.host], []))
         self.rollout.batches.clear()
 
     def _plan_restart(self, batch: Batch) -> None:
-        """Add the turns that drain and restart one batch of instances."""
+        """Add the turns that drain and restart one batch of instances. Their steps share one row."""
         rollout = self.rollout
         name = ", ".join(batch.start)
         balancers = {host: parse_rendered(config["steps"][0]) for host, config in self._balancers.items()}
@@ -390,13 +410,13 @@ class RollingChange:
             *list_restart_effects(rollout, batch, self._parsed, balancers),
             self._describe_session_loss(batch.ids),
         ]
-        step = self._add_step(batch, "drain, restart", join_effects(effects))
-        without_spare = gates.check_takeover(rollout, batch, step.reason)
+        row = self._describe_batch(batch, "drain, restart", join_effects(effects))
+        without_spare = gates.check_takeover(rollout, batch, row.reason)
         self.findings += without_spare
         losses = self._check_session_write_loss(batch.ids)
         if without_spare:
             losses.insert(0, _INTERRUPTION)
-        self.steps[-1] = Step(step.node, step.action, step.reason, join_effects([*losses, step.clients]))
+        row = replace(row, clients=join_effects([*losses, row.clients]))
         if rollout.list_served_paths(batch.ids):
             self._plan_membership_wait(name, batch.ids)
         elif self._build_copy_check(batch.ids):
@@ -415,21 +435,24 @@ class RollingChange:
                 )
                 for host, balancer in balancers.items()
             }
-            self.turns.append(Turn(name, drains, kind="drain"))
+            self._add_steps(Phase.DRAIN, row, Turn(name), drains)
         entries = {host: self._get_schedule_entry(host) for host in self._balancers}
         stops = {
-            host: LoadTurn(step=entry["during"])
+            host: LoadApache(files_index=entry["during"])
             for host, entry in entries.items()
             # A template that ignores the activation gives the same files, and to load them would end the drain.
             if self._balancers[host]["steps"][entry["during"]] != self._balancers[host]["steps"][entry["before"]]
         }
-        if stops:
-            self.turns.append(Turn(name, stops, kind="balancer"))
+        self._add_steps(Phase.LOAD_APACHE, row, Turn(name), stops)
         peers = [other for other in rollout.list_clustered_instances() if other not in batch.ids]
-        arguments = {host: RestartTurn(tomcat_hosts=[batch.host]) for host in self._cluster.nodes}
-        arguments[batch.host]["restart"] = self._build_restart_arguments(batch, peers)
+        turn = Turn(name)
+        self._add_restart(row, turn, self._build_restart_arguments(batch, peers))
         rollout.finish(batch)
         self._finished.update(batch.ids)
-        for host, entry in entries.items():
-            arguments[host].update({"step_on_success": self._get_files_index(host), "step_on_failure": entry["before"]})
-        self.turns.append(Turn(name, arguments, kind="instance"))
+        activations = {
+            host: Activate(
+                tomcat_host=batch.host, index_on_success=self._get_files_index(host), index_on_failure=entry["before"]
+            )
+            for host, entry in entries.items()
+        }
+        self._add_steps(Phase.ACTIVATE, row, turn, activations)

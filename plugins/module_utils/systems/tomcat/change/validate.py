@@ -183,7 +183,7 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
         file_set = files.collect_files(config, name)
         pid = units[name].pid if name in units else 0
         differing = file_set.list_differing_paths()
-        reasons = files.list_restart_reasons(instance, instance["home"], differing, pid)
+        reasons = files.list_restart_reasons(config, name, differing, units.get(name))
         if encryption.INTERCEPTOR in remove_comments(instance["server_xml"]["text"]):
             validation["message_formats"][name] = files.read_message_format(instance["home"])
         validation["errors"] += unpacked.check_mounts(config, name, validation["applications"])

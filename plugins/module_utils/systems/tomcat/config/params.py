@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from ....pipeline.errors import ValidationError, check_unique, raise_errors, suggest
+from ....pipeline.errors import ErrorMessage, ValidationError, check_unique, raise_errors, suggest
 from ....pipeline.types import HostInput
 from ..types import Params
 from .catalina.params import parse_tomcat_params
@@ -32,12 +32,12 @@ def parse_params(host_input: HostInput) -> Params:
     errors = check_unique("tomcat_members", tomcats) + check_unique("mod_jk_members", balancers)
     errors += _check_absent_members(host, absent, members)
     if variables["quiet_seconds"] > variables["drain_seconds"]:
-        errors.append("tomcat_quiet_seconds must not be more than tomcat_drain_seconds")
+        errors.append(ErrorMessage("tomcat_quiet_seconds must not be more than tomcat_drain_seconds", "conflict"))
     for name, source in (("tomcat_archive", variables["archive"]), ("mod_jk_source", variables["mod_jk_source"])):
         if source and not ((source.get("url") or source.get("file")) and ":" in source.get("checksum", "")):
-            errors.append(f"{name} needs a source, and a checksum such as sha256:...")
+            errors.append(ErrorMessage(f"{name} needs a source, and a checksum such as sha256:...", "missing"))
     errors += [
-        f"tomcat_former_units: write {unit}.service"
+        ErrorMessage(f"tomcat_former_units: write {unit}.service", "wrong-format")
         for unit in variables["former_units"]
         if not unit.endswith(".service")
     ]
@@ -75,5 +75,11 @@ def parse_params(host_input: HostInput) -> Params:
 
 def _check_absent_members(host: str, absent: list[str], members: list[str]) -> list[str]:
     where = "tomcat_absent_members, mod_jk_absent_members"
-    errors = [f"{where}: unknown member {suggest(name, members)}" for name in absent if name not in members]
-    return errors + ([f"{where}: {host} is in this run. Remove it from the list"] if host in absent else [])
+    errors: list[str] = [
+        ErrorMessage(f"{where}: unknown member {suggest(name, members)}", "unknown-value")
+        for name in absent
+        if name not in members
+    ]
+    return errors + (
+        [ErrorMessage(f"{where}: {host} is in this run. Remove it from the list", "conflict")] if host in absent else []
+    )

@@ -7,7 +7,7 @@ from __future__ import annotations
 import secrets
 from collections.abc import Collection, Mapping, Sequence
 
-from ....pipeline.errors import ValidationError, raise_errors
+from ....pipeline.errors import ErrorMessage, ValidationError, raise_errors
 from ....pipeline.operations.verbs import select_secrets
 from ....pipeline.types import Request
 from ..types import KnownTomcat, TomcatCluster, Values
@@ -76,6 +76,8 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
     order = order_restarts(cluster, instances, backends, declared)
     absent = [member for member in cluster.members if member not in cluster.nodes]
     absent += list_stopped_by_hand(cluster.states)
+    recorded = {entry["host"] for state in cluster.states.values() for entry in state["tomcats"].values()}
+    former_hosts = sorted(recorded.intersection(cluster.inventory).difference(cluster.members))
     values = {}
     for host, node in cluster.nodes.items():
         steps, schedule = (
@@ -90,6 +92,7 @@ def compute_values(cluster: TomcatCluster) -> dict[str, Values]:
             known_tomcats=known,
             peers=peers,
             absent=absent,
+            former_hosts=former_hosts,
             drained=drained,
             switched_instances=[instance["id"] for instance in instances if instance["host"] == switched],
             order=[name for group in order for name in group],
@@ -250,12 +253,16 @@ def _choose_secret(cluster: TomcatCluster, in_workers: Sources) -> str:
             raise ValueError("the value must be ASCII and without ${, which Tomcat and mod_jk would read differently")
         return parse_text(secret or secrets.token_hex(24))
     except ValueError as error:
-        raise ValidationError(f"tomcat_ajp_secret, mod_jk_secret: invalid secret: {error}") from None
+        raise ValidationError(
+            ErrorMessage(f"tomcat_ajp_secret, mod_jk_secret: invalid secret: {error}", "bad-character")
+        ) from None
 
 
 def _choose_packet_size(settings: Mapping[str, HostSettings], in_workers: Sources) -> int:
     sources = {f"packetSize in tomcat_ajp_options on {host}": entry["packet_size"] for host, entry in settings.items()}
     size = _require_same_value("the AJP packet size", {**sources, **in_workers}) or str(DEFAULT_PACKET_SIZE)
     if not size.isdigit() or not DEFAULT_PACKET_SIZE <= int(size) <= MAX_PACKET_SIZE:
-        raise ValidationError(f"tomcat_ajp_options: packetSize must be from 8192 to 65536, not {size}")
+        raise ValidationError(
+            ErrorMessage(f"tomcat_ajp_options: packetSize must be from 8192 to 65536, not {size}", "out-of-range")
+        )
     return round_packet_size(int(size))

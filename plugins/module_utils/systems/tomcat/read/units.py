@@ -37,12 +37,14 @@ class InstanceUnit:
     user: str = ""
     #: its ``ReadWritePaths=``, as far as they begin with -. The role writes ``tomcat_writable_dirs`` so.
     writable_dirs: Sequence[str] = ()
+    #: in seconds since 1970; infinite if that is not known
+    started_at: float = float("inf")
 
 
 def read_units(run: Run, unit_names: Sequence[str]) -> dict[str, InstanceUnit]:
     """Return the name of each instance -> its unit. ``unit_names`` may have wildcards."""
     properties = ["ActiveState", "MainPID", "UnitFileState", "EnvironmentFiles", "InvocationID", "UID", "User"]
-    properties.append("ReadWritePaths")
+    properties += ["ReadWritePaths", "ExecMainStartTimestamp"]
     units = {}
     for unit_name, unit in sorted(systemd.read_units(run, unit_names, *properties).items()):
         pid = systemd.get_main_pid(unit) if systemd.is_running(unit) else 0
@@ -59,6 +61,7 @@ def read_units(run: Run, unit_names: Sequence[str]) -> dict[str, InstanceUnit]:
             name=unit_name,
             user=unit.get("User", ""),
             writable_dirs=re.findall(r"(?:^| )-(/.*?)(?= -?/|$)", unit.get("ReadWritePaths", "")),
+            started_at=systemd.parse_timestamp(unit, "ExecMainStartTimestamp"),
         )
     return units
 

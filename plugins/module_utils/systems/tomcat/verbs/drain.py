@@ -13,10 +13,11 @@ from dataclasses import replace
 
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
-from ....pipeline.plan import Plan, Step, Turn
+from ....pipeline.plan import Plan, Row, Turn
 from ....pipeline.refusal import require_acceptance
 from ..change.effects import join_effects
-from ..change.plan import build_expected
+from ..change.phases import Phase, SaveDrained
+from ..change.plan import build_expected, plan_record
 from ..change.rolling import RollingChange
 from ..config.rollout import ANY_PATH
 from ..config.states import advise_undrain, list_peers_lacking_writes, list_vips
@@ -103,9 +104,9 @@ class _WorkerChange(RollingChange):
                 for host, state in states.items()
                 if (balancer := state["balancer"]) and balancer["running"]
             }
-            self.turns.append(Turn(self._node, drains, kind="drain"))
             clients = join_effects([*losses, self._describe_session_loss(self._ids)])
-            self.steps.append(Step(", ".join(self._ids), "send its users to the others", "drain", clients))
+            row = Row(", ".join(self._ids), "send its users to the others", "drain", clients)
+            self._add_steps(Phase.DRAIN, row, Turn(self._node), drains)
             if peers := {peer for name in self._ids for peer in list_peers_lacking_writes(states, name)} - {*self._ids}:
                 consent = f"Users lose the session writes that did not reach {', '.join(sorted(peers))} during a cut"
         outcome = f"{self._node} is drained: its Tomcats get no requests. {advise_undrain(self._node)}"
@@ -148,15 +149,16 @@ class _WorkerChange(RollingChange):
     def _finish_plan(self) -> Plan:
         """Add the turns that make the change last. A check that fails before them leaves nothing behind."""
         cluster = self._cluster
-        if hosts := [host for host, node in cluster.nodes.items() if node.state["drained"] != node.values["drained"]]:
-            self.turns.append(Turn(self._node, {host: {} for host in hosts}, kind="drained"))
-            self.steps.append(Step("all", "save which hosts are drained", "for later runs"))
+        saves = {
+            host: SaveDrained(hosts=node.values["drained"])
+            for host, node in cluster.nodes.items()
+            if node.state["drained"] != node.values["drained"]
+        }
+        row = Row("all", "save which hosts are drained", "for later runs")
+        self._add_steps(Phase.SAVE_DRAINED, row, Turn(self._node), saves)
         self._plan_apache_loads(is_forced=self._is_pending)
-        if hosts := [host for host in self._balancers if not cluster.nodes[host].validation["is_recorded"]]:
-            self.turns.append(Turn(self._node, {host: {} for host in hosts}, kind="expected"))
         return Plan(
-            steps=self.steps,
-            turns=self.turns,
+            steps=[*self.steps, *plan_record(cluster, list(self._balancers))],
             warnings=[f"{host}: not changed. Run this again when it is back" for host in list_down_balancers(cluster)],
             expected=build_expected(cluster),
         )

@@ -10,10 +10,11 @@ from dataclasses import replace
 
 from ....catalogue.rule import Gate
 from ....pipeline.errors import ValidationError
-from ....pipeline.plan import Plan, Step, Turn
+from ....pipeline.plan import Plan, Step, Turn, list_rows
 from ....pipeline.refusal import require_acceptance
 from ..change.effects import NOTHING, join_effects
 from ..change.gates import REPLICATION_CHANGES
+from ..change.phases import Phase
 from ..change.plan import plan_change
 from ..config.states import list_vips
 from ..config.values import list_rotated
@@ -36,22 +37,25 @@ def plan_restart(cluster: TomcatCluster) -> Plan:
     """Drain and restart one instance at a time. Then restart each Apache gracefully."""
     refuse_other_changes(cluster)
     states = {host: state for host, state in cluster.states.items() if cluster.request.node in ("", host)}
-    validations = copy.deepcopy(cluster.validations)
+    validations = {host: copy.deepcopy(node.validation) for host, node in cluster.nodes.items()}
     for host, validation in validations.items():
         for name, instance in cluster.nodes[host].state["instances"].items():
             if instance["running"] and host in states:
                 validation["instances"].setdefault(name, [_REASON])
             elif instance["running"]:
                 validation["instances"].pop(name, None)
-    plan = _plan_with_consent(replace(cluster, validations=validations))
+    plan = _plan_with_consent(cluster.add_results(validation=validations))
     balancers = [host for host, state in states.items() if state["balancer"] and state["balancer"]["running"]]
     balancers.sort(key=lambda host: bool(list_vips(states[host])))
-    steps = [*plan.steps, *(Step(host, "restart Apache gracefully", _REASON) for host in balancers)]
+    reloads = [
+        Step(Phase.RELOAD_APACHE, host, "restart Apache gracefully", _REASON, turn=Turn(host)) for host in balancers
+    ]
+    records = [step for step in plan.steps if step.phase is Phase.RECORD]
+    steps = [*(step for step in plan.steps if step.phase is not Phase.RECORD), *reloads, *records]
     restarted = [f"{host}/{name}" for host, validation in validations.items() for name in validation["instances"]]
     return replace(
         plan,
         steps=steps,
-        turns=[*plan.turns, *(Turn(host, {host: {}}, kind="graceful") for host in balancers)],
         outcome=f"Restarted: {', '.join([*restarted, *balancers]) or 'nothing'}.",
     )
 
@@ -83,7 +87,7 @@ def plan_rotate(cluster: TomcatCluster) -> Plan:
         # One consent is enough.
         others = [finding for finding in plan.findings if finding.rule != REPLICATION_CHANGES.name]
         plan = replace(plan, findings=others, consent=f"{cause}. The present sessions end")
-    if not plan.steps:
+    if not plan.is_rolling:
         warning = f"{', '.join(names)}: the inventory has no new value. Put one there, and run again"
         return replace(plan, warnings=[*plan.warnings, warning], outcome="No secret was changed.")
     rotated = [_SECRETS[name] for name in names if name in changes]
@@ -128,7 +132,8 @@ def refuse_other_changes(cluster: TomcatCluster, secrets: Collection[str] = (), 
 def _plan_with_consent(cluster: TomcatCluster) -> Plan:
     plan = plan_change(cluster)
     findings = [
-        CHANGE_PENDING.refuse(step.node, f"a run has to {step.action}", _RUN_FIRST) for step in plan.package_steps
+        CHANGE_PENDING.refuse(row.node, f"a run has to {row.action}", _RUN_FIRST)
+        for row in list_rows(plan.package_steps)
     ]
     require_acceptance(findings, cluster.request.acceptance)
     effects = join_effects([step.clients for step in plan.steps])

@@ -21,8 +21,6 @@ from ...rules.copies import refuse_gaps, refuse_unknown
 
 #: A Tomcat serves only when the transfer of the sessions has ended. It does not ask for them again.
 _TRANSFER_WAIT_S = 5
-#: the answer of a Tomcat that still has the files of 2.0.0
-_NOT_FOUND = 404
 
 
 def wait_for_copies(read_units: Callable[[], Mapping[str, InstanceUnit]], check: CopyCheck, timeout_s: float) -> str:
@@ -52,7 +50,7 @@ def _request_resending(name: str, unit: InstanceUnit, check: CopyCheck) -> Itera
             continue  # The comparison has failed, too.
         if b"behind" in response.body:
             yield refuse_unknown(f"instance {name}", f"it lacks session writes of {member}, and has not yet restarted")
-        elif response.status != _NOT_FOUND and b"done" not in response.body:
+        elif b"done" not in response.body:
             yield refuse_unknown(f"instance {name}", f"{member} has not yet sent the values that were changed in place")
 
 

@@ -11,11 +11,12 @@ from collections.abc import Sequence
 from xml.etree import ElementTree
 
 from .....host.files import read_text
-from .....host.systemd import REVISION, read_revision
+from .....host.systemd import REVISION, find_staleness
 from .....pipeline.rendered_files import RenderedFile, add_header, format_mark
 from ...config.catalina import encryption, parser, war
 from ...config.catalina.types import CONTEXTS, MEMBERSHIP_CONTEXT, InstanceConfig, TomcatConfig
 from ...config.file_set import File, FileSet
+from ...read.units import InstanceUnit
 from ..sockets import list_open_files
 
 
@@ -53,16 +54,23 @@ def _add_archive_context(file: RenderedFile, archive: str) -> str:
     return add_header(ElementTree.tostring(root, encoding="unicode") + "\n", [format_mark("tomcat")], "xml")
 
 
-def list_restart_reasons(instance: InstanceConfig, home: str, differing: Sequence[str], pid: int) -> list[str]:
+def list_restart_reasons(
+    config: TomcatConfig, name: str, differing: Sequence[str], unit: InstanceUnit | None
+) -> list[str]:
     """Return why an instance has to start or restart; empty if it has not."""
-    if not pid:
+    if not (unit and unit.pid):
         return ["it does not run"]
-    names = [os.path.basename(path) for path in differing]
+    instance = config["instances"][name]
+    unit_file = config["unit"]
+    files = [os.path.basename(path) for path in differing]
     # The environment file has the checksum, so it differs whenever another file does.
-    reasons = [f"{name} differs" for name in names if name != "environment" or len(names) == 1]
-    if not reasons and read_revision(pid) != instance["revision"]:
+    reasons = [f"{file} differs" for file in files if file != "environment" or len(files) == 1]
+    if not reasons and find_staleness(
+        unit.pid, unit_file["path"], unit_file["content"], unit.started_at, instance["revision"]
+    ):
         reasons.append("it was started from an earlier configuration")
-    if any(path.endswith(".jar (deleted)") and path.startswith((f"{home}/", "/usr/")) for path in list_open_files(pid)):
+    homes = (f"{instance['home']}/", "/usr/")
+    if any(path.endswith(".jar (deleted)") and path.startswith(homes) for path in list_open_files(unit.pid)):
         reasons.append("Tomcat was upgraded since it started")
     return reasons
 

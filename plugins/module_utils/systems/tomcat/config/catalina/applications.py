@@ -10,7 +10,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Optional
 
-from .....pipeline.errors import ValidationError, check_unique, raise_errors, suggest
+from .....pipeline.errors import ErrorMessage, ValidationError, check_unique, raise_errors, suggest
 from . import war
 from .types import Application, ApplicationEntry, Archive, Attributes
 
@@ -32,9 +32,11 @@ def check_local_file(where: str, file: str, checksum: str) -> tuple[str, str]:
         with open(path, "rb") as stream:
             digest = hashlib.new(algorithm or "sha256", stream.read()).hexdigest()
     except (OSError, ValueError) as error:
-        raise ValidationError(f"{where}: cannot read the file on the controller: {error}") from None
+        raise ValidationError(
+            ErrorMessage(f"{where}: cannot read the file on the controller: {error}", "missing")
+        ) from None
     if expected not in ("", digest):
-        raise ValidationError(f"{where}: {path} has the checksum {digest}, not {expected}")
+        raise ValidationError(ErrorMessage(f"{where}: {path} has the checksum {digest}, not {expected}", "conflict"))
     return path, digest
 
 
@@ -43,7 +45,11 @@ def replace_files(entries: Sequence[ApplicationEntry], files: Mapping[str, str])
     by_name = {entry["name"]: entry.copy() for entry in entries}
     for name, file in files.items():
         if name not in by_name:
-            raise ValidationError(f"tomcat_application_files: tomcat_applications has no {suggest(name, by_name)}")
+            raise ValidationError(
+                ErrorMessage(
+                    f"tomcat_application_files: tomcat_applications has no {suggest(name, by_name)}", "unknown-key"
+                )
+            )
         by_name[name].update({"file": file, "url": "", "checksum": ""})
     return list(by_name.values())
 
@@ -60,10 +66,13 @@ def parse_application(entry: ApplicationEntry, directory: str, api: war.Api) -> 
     checksum = entry.get("checksum", "")
     if not war.is_valid_name(name) or name.endswith(".war"):
         raise ValidationError(
-            f"tomcat_applications: invalid name {name!r}. Write ROOT, shop, shop#admin for /shop/admin, or shop##2"
+            ErrorMessage(
+                f"tomcat_applications: invalid name {name!r}. Write ROOT, shop, shop#admin for /shop/admin, or shop##2",
+                "wrong-format",
+            )
         )
     if bool(file) == bool(url):
-        raise ValidationError(f"{where}: set either file or url")
+        raise ValidationError(ErrorMessage(f"{where}: set either file or url", "conflict"))
     _check_context(where, entry)
     is_distributable: Optional[bool] = None
     needs = None
@@ -75,7 +84,9 @@ def parse_application(entry: ApplicationEntry, directory: str, api: war.Api) -> 
         needs = content.needs
     match = _SHA256.fullmatch(checksum)
     if match is None:
-        raise ValidationError(f"{where}: it needs a checksum, sha256: and 64 hexadecimal digits")
+        raise ValidationError(
+            ErrorMessage(f"{where}: it needs a checksum, sha256: and 64 hexadecimal digits", "wrong-format")
+        )
     # Each content has its own file name, so that a rollback finds the former archive.
     file_name = f"{name}-{match[1][:16]}.war"
     deployed = f"{directory}/{'jakarta-' if entry['convert'] else ''}{file_name}"
@@ -90,7 +101,9 @@ def _check_context(where: str, entry: ApplicationEntry) -> None:
     for resource in entry["resources"]:
         if not resource.get("name") or "." not in str(resource.get("type")):
             raise ValidationError(
-                f"{where}: each of resources needs a name, and a full type such as javax.sql.DataSource"
+                ErrorMessage(
+                    f"{where}: each of resources needs a name, and a full type such as javax.sql.DataSource", "missing"
+                )
             )
     pairs = [*entry["parameters"].items(), *entry["environment"].items()]
     elements: list[Attributes] = [{"name": name, "value": value} for name, value in pairs]
@@ -98,7 +111,10 @@ def _check_context(where: str, entry: ApplicationEntry) -> None:
         for key, value in element.items():
             if not isinstance(value, (str, int, float)) or not re.fullmatch(r"[A-Za-z_][\w.-]*", key):
                 raise ValidationError(
-                    f"{where}: {element['name']}: invalid {key!r}. A name is one word, a value is text or a number"
+                    ErrorMessage(
+                        f"{where}: {element['name']}: invalid {key!r}. A name is one word, a value is text or a number",
+                        "wrong-format",
+                    )
                 )
     names = [*entry["environment"], *(str(resource["name"]) for resource in entry["resources"])]
     jndi_names = [name.removeprefix("java:comp/env/") for name in names]

@@ -8,7 +8,7 @@ import hashlib
 import re
 from collections.abc import Mapping, Sequence
 
-from .....pipeline.errors import ValidationError, suggest
+from .....pipeline.errors import ErrorMessage, ValidationError, suggest
 from ..ports import is_wildcard
 from .schema import check_name
 from .types import Attributes, HostSettings, InstanceEntry, Ports, TomcatInstance
@@ -27,14 +27,14 @@ def compute_ports(position: int, first_ports: Attributes, step: int, entry: Inst
     ports.update(_parse_ports(f"{where}: ports", entry.get("ports") or {}))
     for kind, port in ports.items():
         if not (0 < port < 65536 or (port == -1 and kind in ("shutdown", "http"))):
-            raise ValidationError(f"{where}: {kind} port {port} is outside 1-65535")
+            raise ValidationError(ErrorMessage(f"{where}: {kind} port {port} is outside 1-65535", "out-of-range"))
     return ports
 
 
 def _parse_ports(where: str, ports: Attributes) -> dict[str, int]:
     for kind, port in ports.items():
         if not re.fullmatch(r"-?\d+", str(port)):
-            raise ValidationError(f"{where}: {kind} must be a number, not {port!r}")
+            raise ValidationError(ErrorMessage(f"{where}: {kind} must be a number, not {port!r}", "wrong-type"))
     return {check_name(where, kind, FIRST_PORTS): int(str(port)) for kind, port in ports.items()}
 
 

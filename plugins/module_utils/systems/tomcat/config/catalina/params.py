@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from ansible.module_utils.parsing.convert_bool import boolean
 
-from .....pipeline.errors import ValidationError, check_unique, raise_errors
+from .....pipeline.errors import ErrorMessage, ValidationError, check_unique, raise_errors
 from .....pipeline.types import Variables
 from . import applications, encryption, java_options, schema, war
 from .types import (
@@ -49,7 +49,11 @@ def parse_tomcat_params(variables: Variables, read_node_file: Callable[[str], by
     distribution: Distribution = variables["__tomcat_distribution"]
     if not (archive or distribution["home_prefix"] or (variables["home"] and variables["former_units"])):
         raise ValidationError(
-            "only Debian and Ubuntu have packages of Tomcat that this role can use. Set tomcat_archive"
+            ErrorMessage(
+                "tomcat_archive is not set, but only Debian and Ubuntu have packages of Tomcat that this role can use. "
+                "Set tomcat_archive",
+                "missing",
+            )
         )
     home = f"{distribution['home_prefix']}{variables['version']}"
     api: war.Api = "jakarta" if variables["version"] > 9 else "javax"
@@ -126,8 +130,11 @@ def _parse_links(links: Mapping[str, str]) -> dict[str, str]:
     for path, target in links.items():
         if not re.fullmatch(r"(bin|conf|lib)/[^/.][^/]*", path) or path in OWN_FILES or not str(target).startswith("/"):
             raise ValidationError(
-                f"tomcat_instances: links: {path} must be a name in bin/, conf/ or lib/ that the role does not write, "
-                "with an absolute path as its target"
+                ErrorMessage(
+                    f"tomcat_instances: links: {path} must be a name in bin/, conf/ or lib/ that the role does not "
+                    "write, with an absolute path as its target",
+                    "wrong-format",
+                )
             )
     return {path: str(target) for path, target in links.items()}
 
@@ -145,10 +152,15 @@ def _check_environment(environment: Attributes) -> None:
     for name in environment:
         if name in _MANAGED_ENVIRONMENT:
             raise ValidationError(
-                f"tomcat_environment: {name} is set by the role. Remove it here{_MANAGED_ENVIRONMENT[name]}"
+                ErrorMessage(
+                    f"tomcat_environment: {name} is set by the role. Remove it here{_MANAGED_ENVIRONMENT[name]}",
+                    "conflict",
+                )
             )
         if not re.fullmatch(r"[A-Za-z_][A-Za-z0-9_]*", name):
-            raise ValidationError(f"tomcat_environment: invalid name {name!r}. Use letters, digits and _")
+            raise ValidationError(
+                ErrorMessage(f"tomcat_environment: invalid name {name!r}. Use letters, digits and _", "bad-character")
+            )
 
 
 def _check_java_options(variables: Variables) -> Iterator[str]:
@@ -172,7 +184,9 @@ def _check_server(variables: Variables) -> None:
             boolean(required)
         except TypeError:
             raise ValidationError(
-                f"tomcat_ajp_options: secretRequired must be true or false, not {required!r}"
+                ErrorMessage(
+                    f"tomcat_ajp_options: secretRequired must be true or false, not {required!r}", "wrong-type"
+                )
             ) from None
     realm_class = variables["realm"].get("class") or ""
     if any(variables["realm"].values()) and "." not in realm_class:
@@ -186,12 +200,15 @@ def _check_server(variables: Variables) -> None:
 def _check_writable_dirs(paths: Sequence[str], unit_extra: str) -> Iterator[str]:
     for path in paths:
         if not re.fullmatch(r"(/[\w.@+ -]+)+/?", path) or not {".", ".."}.isdisjoint(path.split("/")):
-            yield (f"tomcat_writable_dirs: invalid path {path!r}. Write a full path")
+            yield (ErrorMessage(f"tomcat_writable_dirs: invalid path {path!r}. Write a full path", "wrong-format"))
         for setting, pattern in _HIDDEN_DIRS.items():
             if re.match(pattern, path) and setting not in unit_extra:
                 yield (
-                    f"tomcat_writable_dirs: the unit hides {path} from Tomcat. Use another directory, "
-                    f"or add {setting}=no to tomcat_unit_extra"
+                    ErrorMessage(
+                        f"tomcat_writable_dirs: the unit hides {path} from Tomcat. Use another directory, "
+                        f"or add {setting}=no to tomcat_unit_extra",
+                        "unsupported",
+                    )
                 )
 
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 
-from .....pipeline.errors import ValidationError, suggest
+from .....pipeline.errors import ErrorMessage, ValidationError, suggest
 from .types import SEND_FLAGS
 
 
@@ -142,7 +142,7 @@ MANAGED: Mapping[str, str] = {
 def check_name(where: str, name: str, known: Collection[str]) -> str:
     """Return the name. Raises ValidationError with the nearest known one if it is unknown."""
     if name not in known:
-        raise ValidationError(f"{where}: unknown name {suggest(name, sorted(known))}")
+        raise ValidationError(ErrorMessage(f"{where}: unknown name {suggest(name, sorted(known))}", "unknown-key"))
     return name
 
 
@@ -151,7 +151,9 @@ def check_attributes(variable: str, names: Collection[str], known: Collection[st
     for name in names:
         if name in MANAGED and name not in known:
             instead = f", and use {MANAGED[name]}" if MANAGED[name] else ""
-            raise ValidationError(f"{variable}: {name} is set by the role. Remove it here{instead}")
+            raise ValidationError(
+                ErrorMessage(f"{variable}: {name} is set by the role. Remove it here{instead}", "conflict")
+            )
         check_name(variable, name, known)
 
 
@@ -173,9 +175,13 @@ def parse_send_options(value: object) -> int:
             number = int(str(value))
         except ValueError:
             flags = ", ".join(SEND_FLAGS)
-            raise ValidationError(f"{variable}: {value!r} is neither a number nor a list of {flags}") from None
+            raise ValidationError(
+                ErrorMessage(f"{variable}: {value!r} is neither a number nor a list of {flags}", "wrong-format")
+            ) from None
     if not 0 <= number < 128:
-        raise ValidationError(f"{variable}: {number} is outside 0-127")
+        raise ValidationError(ErrorMessage(f"{variable}: {number} is outside 0-127", "out-of-range"))
     if number & SEND_FLAGS["synchronized_ack"] and number & SEND_FLAGS["asynchronous"]:
-        raise ValidationError(f"{variable}: {number} is both synchronous (4) and asynchronous (8). Choose one")
+        raise ValidationError(
+            ErrorMessage(f"{variable}: {number} is both synchronous (4) and asynchronous (8). Choose one", "conflict")
+        )
     return number

@@ -294,7 +294,7 @@ class Gap(TypedDict):
 
 
 class _Resending(TypedDict, total=False):
-    #: whether it runs with the files of 2.0.0, and so does not send changed values before it stops
+    #: whether it does not send changed values before it stops. Then no Tomcat is stopped without consent.
     lacks_resending: bool
 
 

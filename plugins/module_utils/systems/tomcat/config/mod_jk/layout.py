@@ -8,7 +8,7 @@ import os
 import re
 from collections.abc import Mapping
 
-from .....pipeline.errors import ValidationError, raise_errors
+from .....pipeline.errors import ErrorMessage, ValidationError, raise_errors
 from .....pipeline.types import select_keys
 from .types import Layout
 
@@ -27,7 +27,9 @@ def build_layout(defaults: Mapping[str, str], overrides: Mapping[str, str]) -> L
     raise_errors(f"mod_jk_layout: {path} must be in {paths['config_dir']}" for path in outside)
     # The role removes the files with this prefix that are not its sites.
     if not re.fullmatch(r"[A-Za-z0-9_-]*", paths["site_prefix"]):
-        raise ValidationError("mod_jk_layout: site_prefix may have only letters, digits, - and _")
+        raise ValidationError(
+            ErrorMessage("mod_jk_layout: site_prefix may have only letters, digits, - and _", "bad-character")
+        )
     return select_keys(Layout, paths)
 
 

@@ -8,7 +8,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from fnmatch import fnmatchcase
 
-from .....pipeline.errors import ValidationError, suggest
+from .....pipeline.errors import ErrorMessage, ValidationError, suggest
 from .parser import expand_pattern, find_worker
 from .types import Backend, Mount, Rules, Workers
 from .workers import find_free_name, list_members
@@ -21,11 +21,17 @@ def parse_mount(where: str, entry: object) -> Mount:
     """
     if isinstance(entry, Mapping):
         for key in entry.keys() - {"path", "worker"}:
-            raise ValidationError(f"{where}: unknown name {suggest(key, ('path', 'worker'))}")
+            raise ValidationError(
+                ErrorMessage(f"{where}: unknown name {suggest(key, ('path', 'worker'))}", "unknown-key")
+            )
         entry = f"{entry.get('path') or ''} {entry.get('worker') or ''}"
     match = re.fullmatch(r"(?i)(?:jk(un)?mount\s+)?(!)?(/[^\s\"'=#]*)(?:[\s=]+(\S+))?", str(entry).strip())
     if not match:
-        raise ValidationError(f"{where}: expected a path that begins with /, and at most one worker. Found {entry!r}")
+        raise ValidationError(
+            ErrorMessage(
+                f"{where}: expected a path that begins with /, and at most one worker. Found {entry!r}", "wrong-format"
+            )
+        )
     return Mount(path=("!" if match[1] or match[2] else "") + match[3], worker=match[4] or "")
 
 
@@ -37,7 +43,10 @@ def build_rules(where: str, mounts: Iterable[Mount], balancer: str) -> Rules:
         for pattern in expand_pattern(mount["path"]):
             if rules.setdefault(pattern, worker) != worker:
                 raise ValidationError(
-                    f"{where}: {pattern} is listed twice, for {rules[pattern]} and {worker}. Remove one"
+                    ErrorMessage(
+                        f"{where}: {pattern} is listed twice, for {rules[pattern]} and {worker}. Remove one",
+                        "duplicate",
+                    )
                 )
     for pattern, worker in list(rules.items()):
         if re.fullmatch(r"/[^*?]+/\*", pattern):

@@ -8,7 +8,7 @@ import re
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 
-from .....pipeline.errors import ValidationError, raise_errors
+from .....pipeline.errors import ErrorMessage, ValidationError, raise_errors
 from .....pipeline.types import Variables
 from ..catalina.applications import check_local_file
 from ..lines import Remarks, split_text
@@ -48,7 +48,9 @@ def parse_balancer_params(
     balancer = _check_worker_name("mod_jk_balancer", variables["mod_jk_balancer"])
     status_worker = _check_worker_name("mod_jk_status_worker", variables["mod_jk_status_worker"])
     if balancer == status_worker:
-        raise ValidationError(f"mod_jk_status_worker and mod_jk_balancer are both {balancer}. Rename one")
+        raise ValidationError(
+            ErrorMessage(f"mod_jk_status_worker and mod_jk_balancer are both {balancer}. Rename one", "conflict")
+        )
     distribution = variables["__mod_jk_distribution"]
     layout = build_layout(distribution["layout"], variables["mod_jk_layout"])
     sites = parse_sites(variables["mod_jk_sites"], layout["site_prefix"])
@@ -59,7 +61,11 @@ def parse_balancer_params(
     for entry in variables["mod_jk_workers"]:
         name = _check_worker_name("mod_jk_workers", str(entry.get("name") or ""))
         if f"worker.{name}" in sections:
-            raise ValidationError(f"mod_jk_workers: {name} is listed twice, here or in mod_jk_properties. Remove one")
+            raise ValidationError(
+                ErrorMessage(
+                    f"mod_jk_workers: {name} is listed twice, here or in mod_jk_properties. Remove one", "duplicate"
+                )
+            )
         directives = {key: value for key, value in entry.items() if key != "name"}
         sections[f"worker.{name}"] = _to_section(f"mod_jk_workers {name}", directives or {"type": "ajp13"})
     # Options are sections too, so that a worker that only they reference counts as a template.
@@ -78,7 +84,13 @@ def parse_balancer_params(
         return build_worker("", resolve_references(sections[prefix], sections), "", added.remarks).directives
 
     if not (variables["mod_jk_source"] or variables["mod_jk_packages"] or "jk" in distribution["packages"]):
-        raise ValidationError("this distribution has no package of mod_jk. Set mod_jk_source, or mod_jk_packages")
+        raise ValidationError(
+            ErrorMessage(
+                "mod_jk_source is not set, but this distribution has no package of mod_jk. "
+                "Set mod_jk_source, or mod_jk_packages",
+                "missing",
+            )
+        )
     source = variables["mod_jk_source"].copy()
     if source.get("file"):
         source["file"] = check_local_file("mod_jk_source", source["file"], source["checksum"])[0]
@@ -102,6 +114,7 @@ def parse_balancer_params(
         verify_pages=variables["mod_jk_verify_pages"],
         layout=layout,
         source=source,
+        build_dir=variables["mod_jk_build_dir"],
         packages=variables["mod_jk_packages"],
         packages_by_need=distribution["packages"],
         repositories=distribution["repositories"],
@@ -126,13 +139,19 @@ def select_plain_directives(options: Mapping[str, object], worker_type: str) -> 
 
 def _check_worker_name(where: str, name: str) -> str:
     if not _WORKER_NAME.fullmatch(name):
-        raise ValidationError(f"{where}: the name of a worker has letters, digits, - and _ only, not {name!r}")
+        raise ValidationError(
+            ErrorMessage(
+                f"{where}: the name of a worker has letters, digits, - and _ only, not {name!r}", "bad-character"
+            )
+        )
     return name
 
 
 def _to_section(where: str, directives: object) -> Section:
     if not isinstance(directives, Mapping):
-        raise ValidationError(f"{where}: must be a dictionary of directives, such as {{activation: stopped}}")
+        raise ValidationError(
+            ErrorMessage(f"{where}: must be a dictionary of directives, such as {{activation: stopped}}", "wrong-type")
+        )
     return {
         key: Property(key, ",".join(map(str, value)) if isinstance(value, list) else str(value), where, is_strict=True)
         for key, value in directives.items()

@@ -7,7 +7,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from .....pipeline.errors import ValidationError
+from .....pipeline.errors import ErrorMessage, ValidationError
 from ..ports import is_wildcard
 from .apache_parser import list_host_names
 from .mounts import parse_mount
@@ -30,11 +30,15 @@ def _check_tls(where: str, tls: Tls) -> None:
     )
     for name, text, path in parts:
         if bool(text) == bool(path):
-            raise ValidationError(f"{where}: tls needs either {name} or {name}_file")
+            raise ValidationError(ErrorMessage(f"{where}: tls needs either {name} or {name}_file", "missing"))
         if text and "-----BEGIN" not in text:
-            raise ValidationError(f"{where}: tls.{name} must be PEM text. For a file on the balancer, use {name}_file")
+            raise ValidationError(
+                ErrorMessage(
+                    f"{where}: tls.{name} must be PEM text. For a file on the balancer, use {name}_file", "wrong-format"
+                )
+            )
     if tls.get("redirect_from_port") is True:
-        raise ValidationError(f"{where}: tls.redirect_from_port is a port. Write 80")
+        raise ValidationError(ErrorMessage(f"{where}: tls.redirect_from_port is a port. Write 80", "wrong-type"))
 
 
 def _complete_site(entry: Site) -> Site:
@@ -42,9 +46,13 @@ def _complete_site(entry: Site) -> Site:
     site = entry.copy()
     where = f"mod_jk_sites {entry['name']}"
     if not re.fullmatch(r"[A-Za-z0-9][A-Za-z0-9_.-]*", site["name"]):
-        raise ValidationError(f"{where}: the name of a site may have only letters, digits, dots, - and _")
+        raise ValidationError(
+            ErrorMessage(f"{where}: the name of a site may have only letters, digits, dots, - and _", "bad-character")
+        )
     if not re.fullmatch(r"([^/]+\.conf)?", entry.get("file_name", "")):
-        raise ValidationError(f"{where}: file_name must end with .conf, and have no directory")
+        raise ValidationError(
+            ErrorMessage(f"{where}: file_name must end with .conf, and have no directory", "wrong-format")
+        )
     site["server_name"] = entry.get("server_name", "").rstrip("/")
     site["server_aliases"] = " ".join(entry["server_aliases"]).split()
     site["document_root"] = entry.get("document_root", "")
@@ -61,11 +69,14 @@ def _complete_site(entry: Site) -> Site:
         _check_tls(where, site["tls"])
         if site["port"] in (80, site["tls"].get("redirect_from_port")):
             raise ValidationError(
-                f"{where}: port {site['port']} is for HTTP, but the site has tls. Remove port, and it gets 443"
+                ErrorMessage(
+                    f"{where}: port {site['port']} is for HTTP, but the site has tls. Remove port, and it gets 443",
+                    "conflict",
+                )
             )
     if site["tls"].get("redirect_from_port"):
         if not site["server_name"]:
-            raise ValidationError(f"{where}: tls.redirect_from_port needs a server_name")
+            raise ValidationError(ErrorMessage(f"{where}: tls.redirect_from_port needs a server_name", "missing"))
         site["redirect_url"] = f"https://{list_names(site)[0]}{'' if site['port'] == 443 else ':' + str(site['port'])}/"
     return site
 
@@ -78,8 +89,11 @@ def _merge_sites(first: Site, second: Site) -> Site:
         differing = "tls"
     if differing:
         raise ValidationError(
-            f"mod_jk_sites: {first['name']} and {second['name']} have the same server_name and port, but differ in "
-            f"{differing}. Make one site of them"
+            ErrorMessage(
+                f"mod_jk_sites: {first['name']} and {second['name']} have the same server_name and port, but differ in "
+                f"{differing}. Make one site of them",
+                "conflict",
+            )
         )
     return {
         **second,

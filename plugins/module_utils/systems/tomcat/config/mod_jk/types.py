@@ -149,6 +149,7 @@ class BalancerParams(TypedDict):
     verify_pages: list[VerifyPage]
     layout: Layout
     source: Source
+    build_dir: str
     packages: list[str]
     #: Those of the distribution. "source" builds mod_jk; beside "apache", the other keys are modules of Apache.
     packages_by_need: dict[str, list[str]]
