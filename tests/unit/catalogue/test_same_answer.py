@@ -82,7 +82,8 @@ def read_parts(cluster: AnyCluster, place: str, **fields: Any) -> AnyCluster:
     parts = [part for part in NODE_PARTS if part in PARTS[place]]
     states = {host: {**state, "parts": parts} for host, state in cluster.states.items()}
     fields.setdefault("machines", {host: state["machine"] for host, state in states.items()})
-    return dataclasses.replace(cluster, **{"states": states, **fields})
+    cluster = cluster.add_results(state=fields.pop("states", states))
+    return dataclasses.replace(cluster, **fields)
 
 
 def run_plan(system: AnySystem, scene: Scene, **fields: Any) -> Verdict:
