@@ -18,7 +18,14 @@ breaking_changes:
     heartbeat - verify fails with ``network-answers-arp`` if the network answers ARP in place of a peer, because a power loss would move no service.
     Let the nodes ping each other, and set ``heartbeat_network_answers_arp`` to true.
 
+minor_changes:
+  - >-
+    keepalived - the code of ``steadfast-run`` is now in ``steadfast-run.2.pyz``. A run removes ``steadfast-run.pyz`` when no check can still read it.
+    That needs no reload.
+  - heartbeat - the plan shows that a reload clears the failures of groups, and that a migration installs support files and changes the metrics.
+
 bugfixes:
+  - heartbeat - the way back to Linux-HA also removes ``/var/lib/heartbeat/bytecode``.
   - keepalived - verify fails if keepalived does not use an interface that was deleted and created again, as version 2.2.7 does not. A run restarts it.
   - keepalived - ``arp_check`` does not prevent a failover on a network that answers ARP for a dead master.
   - keepalived - ``arp_check`` hears the adverts of an instance with ``auth.type=AH``.

@@ -178,6 +178,7 @@ class Group:
             "is_unit_current": True,
             "has_disabled_units": False,
             "obsolete_units": [],
+            "leftovers": [],
             "needs_backup": False,
             **self.validations.get(host, {}),
         }

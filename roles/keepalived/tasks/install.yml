@@ -77,3 +77,16 @@
         state: stopped
         enabled: false
       loop: "{{ __cluster_steps.support_files.obsolete_units }}"
+
+# A check that began before the new steadfast-run was written loads a module from the former zipapp after its command has run.
+- name: Wait until no check uses the former program
+  ansible.builtin.wait_for:
+    timeout: "{{ __cluster_steps.leftovers.wait_s }}"
+  when: "'leftovers' in __cluster_steps"
+
+- name: Remove the former program of the checks
+  steadfast.ha.node_files:
+    files:
+      - {path: "{{ __cluster_steps.leftovers.paths }}", state: absent}
+  diff: false
+  when: "'leftovers' in __cluster_steps"

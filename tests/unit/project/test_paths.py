@@ -33,7 +33,7 @@ EXCEPTIONS = {
     "keepalived/rules/lvs.py": "a remedy names where the system has its kernel settings",
     "keepalived/config/calls.py": "a program of a package",
     "keepalived/config/checks.py": "the mark of a trial has to be gone after a reboot",
-    "keepalived/config/runner/records.py": "the results have to be gone after a reboot",
+    "keepalived/programs/records.py": "the results have to be gone after a reboot",
     "keepalived/config/options.py": "default for drills, which run without the role",
     "tomcat/read/apache.py": "where the packages have the main file, for an Apache that is stopped",
     "keepalived/templates/steadfast.conf.j2": "the default pid files are built into keepalived",

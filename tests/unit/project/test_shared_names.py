@@ -21,7 +21,7 @@ LOCKS = {
     "drill/probe/run_directory.py": "mode 0600",
     "pipeline/operations/lock.py": "umask 077",
     "plugins/plugin_utils/runtime/locks.py": "in Ansible's private directory",
-    "systems/keepalived/config/runner/cloud.py": "in a directory with mode 0700",
+    "systems/keepalived/programs/cloud.py": "in a directory with mode 0700",
     "systems/redis_cluster/programs/handover/master.py": "only Redis can read the file, and the wait has a limit",
     "trust/launchers.py": "only names the program",
 }
@@ -48,7 +48,7 @@ LISTENERS = {
     "daemon/host/links/probes.py": "ARP",
     "daemon/host/loop.py": "udp/694",
     "daemon/host/net/duplicates.py": "ARP",
-    "systems/keepalived/config/runner/peers.py": "vrrp",
+    "systems/keepalived/programs/peers.py": "vrrp",
     "systems/keepalived/change/adverts.py": "vrrp",
 }
 SEARCHES = {

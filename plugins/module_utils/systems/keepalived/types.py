@@ -423,6 +423,10 @@ class Validation(CommonValidation, Change, Files):
     check_packages: list[str]
     #: what the tag install has to add
     missing: list[str]
+    #: the zipapps of steadfast-run that the new one replaces
+    leftovers: list[str]
+    #: the longest timeout of a health check in the present configuration
+    longest_check_s: int
     new_addresses: list[AddressProbe]
     #: as systemd says it, such as "enabled" or "masked"
     unit_file_state: str

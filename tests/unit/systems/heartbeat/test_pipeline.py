@@ -17,6 +17,7 @@ from module_utils.catalogue.finding import Finding
 from module_utils.catalogue.rule import apply_rules
 from module_utils.host import network
 from module_utils.host.inspection import Inspector
+from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.pipeline.planning.policy import list_acceptable
 from module_utils.systems.heartbeat.read import state
@@ -272,29 +273,38 @@ def test_a_hook_is_a_program_of_any_kind(tmp_path: Path) -> None:
     [
         ({"group": "wbe"}, "'wbe' has no hosts. .* which is one of heartbeat"),
         ({"members": ["n2", "n2"]}, "n2 is listed twice; .*heartbeat_members: n1 is not one of them"),
-        ({"vip_groups": [GROUP, {"node": "n2"}]}, r"entry 2 \(n2\) has no address and no service"),
         ({"vip_groups": [{**GROUP, "addresses": [{"ip": "192.0.2.12"}]}]}, "address of n2 itself"),
-        ({"vip_groups": [{**GROUP, "addresses": [{"ip": "192.0.2.9/33"}]}]}, "prefix 33 is not between"),
         ({"vip_groups": [{**GROUP, "node": "n3"}]}, "haresources:1 .*writes haresources from heartbeat_vip_groups"),
         ({"key": "two words"}, "heartbeat_key contains a blank"),
-        ({"notify_hooks": [{"name": "x"}]}, "heartbeat_notify_hooks x: needs either src or content"),
-        (
-            {"notify_hooks": [{"name": "x.bak", "content": ""}]},
-            "heartbeat_notify_hooks x.bak: a name may have only letters",
-        ),
-        ({"notify_files": [{"name": "../x", "content": ""}]}, "without a directory"),
         ({"metrics_textfile_directory": "var"}, "an absolute path"),
         ({"metrics_interval": 0}, "0 seconds is not plausible"),
-        ({"fence_devices": [{"type": "x"}]}, "heartbeat_fence_devices entry 1: needs either file, or parameters"),
-        ({"links": [{"type": "serial"}]}, "a serial link needs device"),
-        ({"links": [{"type": "serial", "device": "/x", "baud": baud} for baud in (1, 2)]}, "Give all the same"),
-        ({"keep_config": True, "replace_config": True}, "are both true"),
-        ({"service_name": "other"}, "need the name heartbeat"),
-        ({"directives": {"two words": 1}}, "heartbeat_directives, the name"),
     ],
 )
 def test_a_wrong_variable_is_refused(variables: dict[str, Any], error: str) -> None:
     assert re.search(error, Pair(**variables).get_refusal())
+
+
+@pytest.mark.parametrize(
+    ("variables", "code"),
+    [
+        ({"vip_groups": [GROUP, {"node": "n2"}]}, "missing"),
+        ({"vip_groups": [{**GROUP, "addresses": [{"ip": "192.0.2.9/33"}]}]}, "out-of-range"),
+        ({"key": "two words"}, "bad-character"),
+        ({"notify_hooks": [{"name": "x"}]}, "conflict"),
+        ({"notify_hooks": [{"name": "x.bak", "content": ""}]}, "wrong-format"),
+        ({"notify_files": [{"name": "../x", "content": ""}]}, "wrong-format"),
+        ({"fence_devices": [{"type": "x"}]}, "conflict"),
+        ({"links": [{"type": "serial"}]}, "missing"),
+        ({"links": [{"type": "serial", "device": "/x", "baud": baud} for baud in (1, 2)]}, "conflict"),
+        ({"keep_config": True, "replace_config": True}, "conflict"),
+        ({"service_name": "other"}, "conflict"),
+        ({"directives": {"two words": 1}}, "bad-character"),
+    ],
+)
+def test_an_error_has_its_code_and_its_variable(variables: dict[str, Any], code: str) -> None:
+    with pytest.raises(ValidationError) as caught:
+        Pair(**variables).plan()
+    assert caught.value.causes == [(code, f"heartbeat_{next(iter(variables))}")]
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from module_utils.systems.keepalived.config.runner.records import RESULTS_DIR
+from module_utils.systems.keepalived.programs.records import RESULTS_DIR
 from node_programs import install_keepalived_programs
 from pipeline_run import ROOT
 

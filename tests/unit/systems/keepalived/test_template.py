@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 import yaml
 from keepalived_group import VIP, WEB, Group, find_block, make_idle
+from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.keepalived.config import header, params, values
 from pipeline_run import ROOT, collect_configs
 
@@ -126,16 +127,34 @@ def test_an_instance_that_cannot_work_is_refused(changes: dict[str, Any], messag
         ({"members": [], "group": "wbe"}, "the inventory group 'wbe' has no hosts"),
         ({"members": ["n2", "n2"]}, "n2 is listed twice"),
         ({"absent_members": ["n9"]}, "n9 is not one of keepalived_members"),
-        ({"addresses": {"web": "192.0.2"}}, "keepalived_addresses web: '192.0.2' is not an IP address"),
-        ({"scripts": [{"name": "chk"}]}, "chk: give either service or command"),
-        ({"scripts": [{"name": "chk", "service": "a", "command": "b"}]}, "chk: give either service or command"),
         ({"sync_groups": [{"name": "a", "instances": ["wbe"]}]}, "there is no instance 'wbe'; did you mean 'web'?"),
-        ({"virtual_servers": [{"ip": VIP, "fwmark": 1}]}, "exactly one of ip, fwmark and group"),
-        ({"virtual_servers": [{"group": "x"}]}, "keepalived_virtual_server_groups has no 'x'"),
     ],
 )
 def test_other_variables_that_cannot_work_are_refused(variables: dict[str, Any], message: str) -> None:
     assert message in Group(2, **variables).get_error()
+
+
+@pytest.mark.parametrize(
+    ("variable", "value", "code"),
+    [
+        ("addresses", {"web": "192.0.2"}, "wrong-format"),
+        ("scripts", [{"name": "chk"}], "conflict"),
+        ("scripts", [{"name": "chk", "service": "a", "command": "b"}], "conflict"),
+        ("sync_groups", [{"name": "a", "instances": ["wbe"]}], "unknown-value"),
+        ("virtual_servers", [{"ip": VIP, "fwmark": 1}], "conflict"),
+        ("virtual_servers", [{"group": "x"}], "unknown-value"),
+        ("instances", [{**WEB, "addresses": []}], "missing"),
+        ("instances", [{**WEB, "advert_interval": 1.5}], "out-of-range"),
+        ("instances", [{**WEB, "notify": {"mastr": "/x"}}], "unknown-key"),
+        ("instances", [{**WEB, "preferred": "n9"}], "unknown-value"),
+        ("instances", [{**WEB, "interface": "eth9"}], "unknown-value"),
+        ("packages", [], "missing"),
+    ],
+)
+def test_an_error_has_its_code_and_its_variable(variable: str, value: Any, code: str) -> None:
+    with pytest.raises(ValidationError) as caught:
+        Group(2, **{variable: value}).plan()
+    assert caught.value.causes == [(code, f"keepalived_{variable}")]
 
 
 @pytest.mark.parametrize(

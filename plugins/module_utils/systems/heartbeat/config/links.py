@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from typing import Optional
 
 from ....host.network import Interfaces
-from ....pipeline.errors import ValidationError
+from ....pipeline.errors import ErrorMessage, ValidationError
 from ..types import ComputedLink, Link
 
 
@@ -84,7 +84,10 @@ def _find_device(link: Link, variable: str, member: LinkedMember, vips: Collecti
         return _find_in_network(link["network"], variable, member, vips)[0]
     if not member.default_interface:
         raise ValidationError(
-            f"{variable}: {member.host} has no default route, so the device is unknown. Set device or network there"
+            ErrorMessage(
+                f"{variable}: {member.host} has no default route, so the device is unknown. Set device or network there",
+                "missing",
+            )
         )
     return member.default_interface
 
@@ -100,8 +103,11 @@ def _find_address(link: Link, variable: str, peer: LinkedMember, vips: Collectio
     if peer.interfaces is None:
         key = link.get("device") or link.get("network") or "eth0"
         raise ValidationError(
-            f"{variable}: the address of {peer.host} cannot be read, since it is down. "
-            f"Set heartbeat_link_addresses for it, e.g. {{{key}: 192.0.2.1}}"
+            ErrorMessage(
+                f"{variable}: the address of {peer.host} cannot be read, since it is down. "
+                f"Set heartbeat_link_addresses for it, e.g. {{{key}: 192.0.2.1}}",
+                "missing",
+            )
         )
     if link.get("network"):
         return _find_in_network(link["network"], variable, peer, vips)[1]
@@ -112,13 +118,19 @@ def _find_address(link: Link, variable: str, peer: LinkedMember, vips: Collectio
     for entry in peer.interfaces.get(device, ()):
         if ":" not in entry["address"] + entry["label"]:
             raise ValidationError(
-                f"heartbeat_vip_groups: {entry['address']} is the address of {peer.host} itself on {device}. "
-                "Choose a free address"
+                ErrorMessage(
+                    f"heartbeat_vip_groups: {entry['address']} is the address of {peer.host} itself on {device}. "
+                    "Choose a free address",
+                    "conflict",
+                )
             )
     raise ValidationError(
-        f"{variable}: {peer.host} has no IPv4 address of its own on {device}. "
-        f"Its interfaces: {', '.join(peer.interfaces)}. "
-        f"Name a network instead of the device, or set heartbeat_link_addresses for {peer.host}"
+        ErrorMessage(
+            f"{variable}: {peer.host} has no IPv4 address of its own on {device}. "
+            f"Its interfaces: {', '.join(peer.interfaces)}. "
+            f"Name a network instead of the device, or set heartbeat_link_addresses for {peer.host}",
+            "missing",
+        )
     )
 
 
@@ -127,8 +139,12 @@ def _find_in_network(network: str, variable: str, member: LinkedMember, vips: Co
     try:
         subnet = ipaddress.ip_network(network, strict=False)
     except ValueError:
-        raise ValidationError(f"{variable}: invalid network {network!r}. Example: 192.0.2.0/24") from None
+        raise ValidationError(
+            ErrorMessage(f"{variable}: invalid network {network!r}. Example: 192.0.2.0/24", "wrong-format")
+        ) from None
     for device, address in list_own_addresses(member, vips):
         if ipaddress.ip_address(address) in subnet:
             return device, address
-    raise ValidationError(f"{variable}: {member.host} has no address of its own in {network}")
+    raise ValidationError(
+        ErrorMessage(f"{variable}: {member.host} has no address of its own in {network}", "unknown-value")
+    )

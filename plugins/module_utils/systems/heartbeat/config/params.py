@@ -13,7 +13,7 @@ from ....daemon.config.authkeys import parse_authkeys
 from ....host.files import FileEntry
 from ....node.state_types import Opening
 from ....parsing.text import decode_text, show_undecoded
-from ....pipeline.errors import name_character, raise_errors
+from ....pipeline.errors import ErrorMessage, name_character, raise_errors
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
 from ..types import MARK, Params
@@ -105,42 +105,61 @@ def _check_files(variables: Variables) -> list[str]:
     errors += syntax.check_vip_groups(variables["vip_groups"])
     errors += syntax.check_keys(variables["key_id"], variables["key"], variables["extra_keys"])
     errors += [
-        f"heartbeat_fence_devices entry {number}: needs either file, or parameters (and perhaps node)"
+        ErrorMessage(
+            f"heartbeat_fence_devices entry {number}: needs either file, or parameters (and perhaps node)", "conflict"
+        )
         for number, device in enumerate(variables["fence_devices"], 1)
         if ("file" in device) == ("parameters" in device) or ("file" in device and "node" in device)
     ]
     serial_links = {number: link for number, link in enumerate(variables["links"], 1) if link["type"] == "serial"}
     errors += [
-        f"heartbeat_links entry {number}: a serial link needs device, for example /dev/ttyS0"
+        ErrorMessage(f"heartbeat_links entry {number}: a serial link needs device, for example /dev/ttyS0", "missing")
         for number, link in serial_links.items()
         if not link.get("device")
     ]
     speeds = sorted({str(link["baud"]) for link in serial_links.values()})
     if len(speeds) > 1:
-        errors.append(f"heartbeat_links: serial links have baud {' and '.join(speeds)}. Give all the same")
+        errors.append(
+            ErrorMessage(
+                f"heartbeat_links: serial links have baud {' and '.join(speeds)}. Give all the same", "conflict"
+            )
+        )
     if variables["keep_config"] and variables["replace_config"]:
-        errors.append("heartbeat_keep_config and heartbeat_replace_config are both true. Remove one of them")
+        errors.append(
+            ErrorMessage(
+                "heartbeat_keep_config and heartbeat_replace_config are both true. Remove one of them", "conflict"
+            )
+        )
     return errors
 
 
 def _check_installation(variables: Variables) -> list[str]:
-    errors = [
-        f"heartbeat_{name}: has to be an absolute path without blanks, not {variables[name]!r}"
-        + name_character("[^A-Za-z0-9_.@:+/-]", variables[name])
+    errors: list[str] = [
+        ErrorMessage(
+            f"heartbeat_{name}: has to be an absolute path without blanks, not {variables[name]!r}"
+            + name_character("[^A-Za-z0-9_.@:+/-]", variables[name]),
+            "wrong-format",
+        )
         for name in _PATH_VARIABLES
         if not _ABSOLUTE_PATH.fullmatch(variables[name]) and (variables[name] or name != "metrics_textfile_directory")
     ]
     if variables["metrics_interval"] < 1:
-        errors.append("heartbeat_metrics_interval: has to be at least 1")
+        errors.append(ErrorMessage("heartbeat_metrics_interval: has to be at least 1", "out-of-range"))
     name = variables["service_name"]
     if not _SERVICE_NAME.fullmatch(name):
         errors.append(
-            f"heartbeat_service_name: invalid name {name!r}. Write it without '.service', for example heartbeat"
+            ErrorMessage(
+                f"heartbeat_service_name: invalid name {name!r}. Write it without '.service', for example heartbeat",
+                "wrong-format",
+            )
         )
     elif name != "heartbeat" and (variables["migration"] or variables["classic_tools"] != "absent"):
         errors.append(
-            "heartbeat_service_name: the migration and the tools of Linux-HA need the name heartbeat. Remove the "
-            "variable, or set heartbeat_classic_tools=absent and do not migrate"
+            ErrorMessage(
+                "heartbeat_service_name: the migration and the tools of Linux-HA need the name heartbeat. Remove the "
+                "variable, or set heartbeat_classic_tools=absent and do not migrate",
+                "conflict",
+            )
         )
     return errors
 
@@ -151,14 +170,20 @@ def _check_hooks(hooks: Sequence[dict[str, str]], files: Sequence[dict[str, str]
         variable = f"heartbeat_notify_hooks {hook['name']}"
         if not _HOOK_NAME.fullmatch(hook["name"]):
             errors.append(
-                f"{variable}: a name may have only letters, digits, '-' and '_', and may end in .sh or .py"
-                + name_character(_NOT_IN_FILE_NAME, hook["name"])
+                ErrorMessage(
+                    f"{variable}: a name may have only letters, digits, '-' and '_', and may end in .sh or .py"
+                    + name_character(_NOT_IN_FILE_NAME, hook["name"]),
+                    "wrong-format",
+                )
             )
         if hook["state"] != "absent" and ("src" in hook) == ("content" in hook):
-            errors.append(f"{variable}: needs either src or content")
+            errors.append(ErrorMessage(f"{variable}: needs either src or content", "conflict"))
     return errors + [
-        f"heartbeat_notify_files {file['name']}: has to be the name of a file, without a directory"
-        + name_character(_NOT_IN_FILE_NAME, file["name"])
+        ErrorMessage(
+            f"heartbeat_notify_files {file['name']}: has to be the name of a file, without a directory"
+            + name_character(_NOT_IN_FILE_NAME, file["name"]),
+            "wrong-format",
+        )
         for file in files
         if not _FILE_NAME.fullmatch(file["name"])
     ]

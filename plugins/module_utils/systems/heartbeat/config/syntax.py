@@ -13,7 +13,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import TypedDict, Union
 
-from ....pipeline.errors import check_single_line, describe_character, find_duplicates, name_character
+from ....pipeline.errors import ErrorMessage, check_single_line, describe_character, find_duplicates, name_character
 from ....pipeline.variables.cloud_address import CloudAddress, check_cloud_address
 from ....pipeline.variables.health_checks import HealthCheck, check_health_checks
 
@@ -73,9 +73,18 @@ def check_directive_value(variable: str, value: object) -> list[str]:
     if not isinstance(value, str):
         return []
     if "#" in value:
-        return [f"{variable}: contains '#', which starts a comment anywhere in ha.cf. Choose a value without it"]
+        return [
+            ErrorMessage(
+                f"{variable}: contains '#', which starts a comment anywhere in ha.cf. Choose a value without it",
+                "bad-character",
+            )
+        ]
     if value != value.strip(" \t") and not variable.startswith("heartbeat_env"):
-        return [f"{variable}: begins or ends with a blank, which ha.cf would lose. Remove the blank"]
+        return [
+            ErrorMessage(
+                f"{variable}: begins or ends with a blank, which ha.cf would lose. Remove the blank", "bad-character"
+            )
+        ]
     return check_single_line(variable, value)
 
 
@@ -86,7 +95,9 @@ def check_word(variable: str, value: object, forbidden: str = "") -> list[str]:
         return []
     also = f" and {' '.join(forbidden)}" if forbidden else ""
     character = name_character(f"[^!-~]|[#{re.escape(forbidden)}]", text)
-    return [f"{variable}: must be one word without blanks, '#'{also}: {text!r}{character}"]
+    return [
+        ErrorMessage(f"{variable}: must be one word without blanks, '#'{also}: {text!r}{character}", "bad-character")
+    ]
 
 
 def check_vip_groups(groups: Sequence[VipGroup]) -> list[str]:
@@ -101,7 +112,11 @@ def check_vip_groups(groups: Sequence[VipGroup]) -> list[str]:
             errors += _check_service(f"{variable}, service", service)
         errors += _check_monitoring(variable, group)
         if not group["addresses"] and not group["services"] and not group.get("cloud_address"):
-            errors.append(f"{variable} ({group['node']}) has no address and no service. Give it one, or remove it")
+            errors.append(
+                ErrorMessage(
+                    f"{variable} ({group['node']}) has no address and no service. Give it one, or remove it", "missing"
+                )
+            )
     return errors
 
 
@@ -122,18 +137,24 @@ def _check_address(variable: str, address: Address) -> list[str]:
     try:
         ip = ipaddress.ip_address(address["ip"])
     except ValueError:
-        return [f"{variable}: invalid address {address['ip']!r}. Example: 192.0.2.10/24"]
+        return [ErrorMessage(f"{variable}: invalid address {address['ip']!r}. Example: 192.0.2.10/24", "wrong-format")]
     errors = []
     if not 0 <= address.get("prefix", 0) <= ip.max_prefixlen:
-        errors.append(f"{variable}: prefix {address['prefix']} is not between 0 and {ip.max_prefixlen}")
+        errors.append(
+            ErrorMessage(
+                f"{variable}: prefix {address['prefix']} is not between 0 and {ip.max_prefixlen}", "out-of-range"
+            )
+        )
     if address.get("device"):
         errors += check_word(f"{variable}, device", address["device"], "/\\")
         if "prefix" not in address:
-            errors.append(f"{variable}: with a device, the prefix of {ip} must be given too")
+            errors.append(ErrorMessage(f"{variable}: with a device, the prefix of {ip} must be given too", "missing"))
     if address.get("broadcast"):
         errors += check_word(f"{variable}, broadcast", address["broadcast"], "/\\")
         if not address.get("device"):
-            errors.append(f"{variable}: with a broadcast address, the device of {ip} must be given too")
+            errors.append(
+                ErrorMessage(f"{variable}: with a broadcast address, the device of {ip} must be given too", "missing")
+            )
     return errors
 
 
@@ -145,12 +166,17 @@ def _check_service(variable: str, service: Union[str, Service]) -> list[str]:
         or set(service) - {"name", "arguments"}
         or not isinstance(service.get("arguments", []), list)
     ):
-        return [f"{variable}: write a name, or {{name: NAME, arguments: [FIRST, SECOND]}}"]
+        return [ErrorMessage(f"{variable}: write a name, or {{name: NAME, arguments: [FIRST, SECOND]}}", "wrong-type")]
     errors = []
     for part in [service["name"], *service.get("arguments", [])]:
         errors += check_word(variable, part, "\\")
         if "::" in str(part):
-            errors.append(f"{variable}: '::' separates arguments in haresources, so none can contain it: {part!r}")
+            errors.append(
+                ErrorMessage(
+                    f"{variable}: '::' separates arguments in haresources, so none can contain it: {part!r}",
+                    "bad-character",
+                )
+            )
     return errors
 
 
@@ -165,8 +191,11 @@ def check_keys(key_id: int, key: str, extra_keys: Sequence[ExtraKey]) -> list[st
             secrets[f"heartbeat_extra_keys entry {number}"] = extra_key["secret"]
     errors = [error for variable, secret in secrets.items() if (error := _check_secret(variable, secret))]
     return errors + [
-        f"heartbeat_extra_keys has key {duplicate}, the number that another key has, too (heartbeat_key_id is "
-        f"{key_id}): give each key a number of its own"
+        ErrorMessage(
+            f"heartbeat_extra_keys has key {duplicate}, the number that another key has, too (heartbeat_key_id is "
+            f"{key_id}): give each key a number of its own",
+            "duplicate",
+        )
         for duplicate in find_duplicates([key_id, *(extra_key["id"] for extra_key in extra_keys)])
     ]
 
@@ -174,10 +203,14 @@ def check_keys(key_id: int, key: str, extra_keys: Sequence[ExtraKey]) -> list[st
 def _check_secret(variable: str, secret: str) -> str:
     """Return an error if a secret cannot be one word of authkeys, or ''."""
     if not secret:
-        return f"{variable} is empty: write a secret there"
+        return ErrorMessage(f"{variable} is empty: write a secret there", "missing")
     if secret.startswith("#"):
-        return f"{variable} begins with '#', which starts a comment in authkeys: choose another secret"
+        return ErrorMessage(
+            f"{variable} begins with '#', which starts a comment in authkeys: choose another secret", "bad-character"
+        )
     if match := re.search("[^!-~]", secret):
         character = describe_character(match[0]) + ("" if match[0].isascii() else ", a character that is not ASCII")
-        return f"{variable} contains {character}, which authkeys cannot hold: choose another secret"
+        return ErrorMessage(
+            f"{variable} contains {character}, which authkeys cannot hold: choose another secret", "bad-character"
+        )
     return ""

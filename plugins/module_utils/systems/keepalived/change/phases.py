@@ -17,6 +17,7 @@ class Phase(BasePhase):
     USER = "user", "install"
     SUPPORT_FILES = "support_files", "install"
     START_AT_BOOT = "start_at_boot", "install"
+    LEFTOVERS = "leftovers", "install"
 
     #: It begins before the files are written, and ends after they are loaded.
     TRIAL = "trial"
@@ -58,6 +59,14 @@ class SupportFiles(TypedDict):
     has_disabled_units: bool
     #: such units of the checks that the change removes
     obsolete_units: list[str]
+
+
+class Leftovers(TypedDict):
+    """Former programs of the role."""
+
+    paths: list[str]
+    #: until each check that may still read them has ended
+    wait_s: int
 
 
 class Trial(TypedDict):

@@ -25,7 +25,7 @@ from ..config.timing import compute_bounds
 from ..rules.runtime import list_ready_nodes, list_replicas
 from ..types import Config, KeepalivedCluster, KeepalivedNode, Params, Validation
 from .check import NOT_UNDERSTOOD, check_understood
-from .phases import Packages, Phase, ReloadTogether, SupportFiles, Trial
+from .phases import Leftovers, Packages, Phase, ReloadTogether, SupportFiles, Trial
 
 RESTARTS_ALL = Gate(
     "restarts-all-at-once",
@@ -33,6 +33,8 @@ RESTARTS_ALL = Gate(
     "All nodes restart at once, and clients are interrupted",
 )
 GATES = (*vips.GATES, RESTARTS_ALL, NOT_UNDERSTOOD)
+#: the time that a busy node may need to start a check
+_CHECK_START_S = 5
 _KEEP_VALUES = (
     "To replace a running configuration one node at a time, write its values into keepalived_instances: "
     "virtual_router_id, addresses, version, advert_interval, auth, and 'mode: multicast' if it has no unicast_peer. "
@@ -112,6 +114,9 @@ def _plan_support_files(node: KeepalivedNode) -> Iterator[Step]:
     wanted_state = "enabled" if node.config["enabled"] else "disabled"
     if validation["unit_file_state"] != wanted_state or not node.config["restart_units"]:
         yield replace(step, phase=Phase.START_AT_BOOT)
+    if validation["leftovers"]:
+        leftovers = Leftovers(paths=validation["leftovers"], wait_s=validation["longest_check_s"] + _CHECK_START_S)
+        yield replace(step, phase=Phase.LEFTOVERS, arguments=leftovers)
 
 
 def _plan_all_at_once(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode]) -> Iterator[Step]:

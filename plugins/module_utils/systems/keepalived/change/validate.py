@@ -8,6 +8,7 @@ interrupted between writing and loading.
 
 from __future__ import annotations
 
+import math
 import os
 import re
 import shutil
@@ -25,7 +26,7 @@ from ....pipeline.rendered_files import RenderedFile, format_location, mask_secr
 from ....pipeline.types import Unmet
 from ....trust.commands import describe_unsafe_command
 from ....trust.files import format_refusal
-from ..config.calls import CURL, PRIMARY_CHECK, Call
+from ..config.calls import CURL, PRIMARY_CHECK, Call, list_calls
 from ..config.checks import list_tracked_calls
 from ..config.header import parse_header
 from ..config.options import Options, find_daemon, read_options
@@ -42,6 +43,7 @@ from ..read.config_test import (
 )
 from ..read.files import describe_files
 from ..read.scripts import check_scripts
+from ..read.zipapps import find_leftovers
 from ..types import Config, Validation
 from .changes import RunningConfig, decide_change
 from .survey import survey_network
@@ -109,6 +111,8 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
         for name in restart_units.masked
     ]
     missing = [*(f"package {name}" for name in check_packages), *_list_missing(config, unit, restart_units)]
+    leftovers = find_leftovers(role_files)
+    missing += [f"{path} has to be removed" for path in leftovers]
     header = parse_header(content)
     passwords = [*list_passwords(old_document), *list_passwords(new_document)]
     diffs = [
@@ -132,6 +136,8 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
         "is_installed": is_installed,
         "check_packages": check_packages,
         "missing": missing,
+        "leftovers": leftovers,
+        "longest_check_s": _compute_longest_check_s(old_document),
         "new_addresses": survey.new_addresses,
         "unit_file_state": unit.get("UnitFileState", ""),
         "is_unit_current": unit.get("NeedDaemonReload") == "no" and not find_differing([config["drop_in"]]),
@@ -139,6 +145,12 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
         "obsolete_units": restart_units.obsolete,
         "needs_backup": content not in ("", conf["content"]) and (header.is_edited or not header.shared_hash),
     }
+
+
+def _compute_longest_check_s(document: Document) -> int:
+    """Return the longest timeout of a health check, or 0."""
+    timeouts = [float(call.options.get("timeout", 0)) for call in list_calls(document) if call.kind == "health"]
+    return math.ceil(max(timeouts, default=0))
 
 
 def _try_new_checks(run: Run, old: Document, new: Document) -> Iterator[FindingData]:

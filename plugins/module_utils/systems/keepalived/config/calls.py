@@ -9,10 +9,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from urllib.parse import unquote
 
+from ..programs.records import RESULTS_DIR
 from .parser import Document, Statement, find_all, get_value, merge_blocks, split_command, walk_statements
-from .runner.records import RESULTS_DIR
 
 RUNNER = "steadfast-run"
+#: Its code is in the file with this suffix. See roles/keepalived/files/steadfast_run.py.
+ZIPAPP_SUFFIX = ".2.pyz"
 CURL = "/usr/bin/curl"
 PRIMARY_CHECK = "primary_check_"
 CLOUD_ADDRESS = "cloud_address_"

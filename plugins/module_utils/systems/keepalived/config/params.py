@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Optional, TypedDict, Union
 
-from ....pipeline.errors import ValidationError, check_unique, name_character, raise_errors, suggest
+from ....pipeline.errors import ErrorMessage, ValidationError, check_unique, name_character, raise_errors, suggest
 from ....pipeline.inventory.members import check_members
 from ....pipeline.types import HostInput, Variables, select_keys
 from ....pipeline.variables.cloud_address import check_cloud_address
@@ -104,7 +104,10 @@ def parse_instance(
     except (ValueError, TypeError):
         given = {key: instance[key] for key in ("network", "priorities") if instance.get(key)}
         raise ValidationError(
-            f"{where}: cannot read {given}. Correct network or priorities, such as 192.0.2.0/24 and {{web1: 150}}"
+            ErrorMessage(
+                f"{where}: cannot read {given}. Correct network or priorities, such as 192.0.2.0/24 and {{web1: 150}}",
+                "wrong-format",
+            )
         ) from None
     return {
         "name": str(instance.get("name")),
@@ -133,11 +136,13 @@ def _parse_address(where: str, text: object) -> str:
     try:
         return str(ipaddress.ip_interface(str(text)).ip)
     except ValueError:
-        raise ValidationError(f"{where}: {text!r} is not an IP address. Write it like 192.0.2.10") from None
+        raise ValidationError(
+            ErrorMessage(f"{where}: {text!r} is not an IP address. Write it like 192.0.2.10", "wrong-format")
+        ) from None
 
 
 def _report_empty(name: str) -> list[str]:
-    return [f"keepalived_{name} is empty. Give it a value, or remove it to get the default"]
+    return [ErrorMessage(f"keepalived_{name} is empty. Give it a value, or remove it to get the default", "missing")]
 
 
 def _check_text(where: str, key: str, value: object, is_keyword_value: bool) -> list[str]:
@@ -164,12 +169,19 @@ def _check_text(where: str, key: str, value: object, is_keyword_value: bool) -> 
 def _check_string(where: str, key: str, text: str, is_keyword_value: bool) -> list[str]:
     """Return errors for one string. ``is_keyword_value``: it is below ``options``, where any keyword is allowed."""
     if not text.strip() and (is_keyword_value or key in _NON_EMPTY_KEYS):
-        return [f"{where} is empty. Give it a value"]
+        return [ErrorMessage(f"{where} is empty. Give it a value", "missing")]
     if key in _UNQUOTED_KEYS and (character := name_character("[#!{}]", text)):
         advice = "Remove them, or write the line into 'extra'"
-        return [f"{where}: the value cannot contain any of # ! {{ }}{character}. {advice}"]
+        return [
+            ErrorMessage(f"{where}: the value cannot contain any of # ! {{ }}{character}. {advice}", "bad-character")
+        ]
     if key not in _UNQUOTED_KEYS and (character := name_character(r'["\\]', text)):
-        return [f"{where}: the value cannot contain backslashes or double quotation marks{character}. Use single ones"]
+        return [
+            ErrorMessage(
+                f"{where}: the value cannot contain backslashes or double quotation marks{character}. Use single ones",
+                "bad-character",
+            )
+        ]
     return []
 
 
@@ -180,9 +192,11 @@ def _list_versions(instance: _VersionedInstance) -> set[int]:
 
 def _check_without_addresses(where: str, version: int, *, has_script: bool) -> Iterator[str]:
     if not has_script:
-        yield f"{where}: the instance needs at least one address, or cloud_address, or a notify script"
+        yield ErrorMessage(
+            f"{where}: the instance needs at least one address, or cloud_address, or a notify script", "missing"
+        )
     elif version == 3:
-        yield f"{where}: VRRP version 3 needs an address. Add one, or set version to 2"
+        yield ErrorMessage(f"{where}: VRRP version 3 needs an address. Add one, or set version to 2", "missing")
 
 
 def _check_commands(where: str, instance: ScriptedInstance) -> Iterator[str]:
@@ -192,7 +206,9 @@ def _check_commands(where: str, instance: ScriptedInstance) -> Iterator[str]:
         return
     yield from check_cloud_address(f"{where}, cloud_address", cloud)
     if instance.get("arp_check"):
-        yield f"{where}: ARP does not show who has a provider's address. Remove arp_check or cloud_address"
+        yield ErrorMessage(
+            f"{where}: ARP does not show who has a provider's address. Remove arp_check or cloud_address", "conflict"
+        )
 
 
 def _check_sections(variables: Variables) -> Iterator[str]:
@@ -205,30 +221,40 @@ def _check_sections(variables: Variables) -> Iterator[str]:
             yield from _check_without_addresses(where, instance["version"], has_script=any(scripts))
         yield from _check_commands(where, instance)
         if not 1 <= instance["virtual_router_id"] <= 255:
-            yield f"{where}: virtual_router_id must be between 1 and 255, not {instance['virtual_router_id']}"
+            yield ErrorMessage(
+                f"{where}: virtual_router_id must be between 1 and 255, not {instance['virtual_router_id']}",
+                "out-of-range",
+            )
         problems = (check_advert_interval(instance["advert_interval"], entry) for entry in _list_versions(instance))
-        yield from (f"{where}: {problem}" for problem in problems if problem)
+        yield from (ErrorMessage(f"{where}: {problem}", "out-of-range") for problem in problems if problem)
         if instance.get("arp_check") and all(":" in entry["ip"] for entry in instance["addresses"]):
-            yield f"{where}: arp_check needs an IPv4 address. Add one, or remove arp_check"
+            yield ErrorMessage(f"{where}: arp_check needs an IPv4 address. Add one, or remove arp_check", "conflict")
         if instance.get("arp_check") and instance["advert_interval"] < 1:
-            yield f"{where}: arp_check is too slow for an advert_interval below 1. Change one of them"
+            yield ErrorMessage(
+                f"{where}: arp_check is too slow for an advert_interval below 1. Change one of them", "conflict"
+            )
     names = [instance["name"] for instance in variables["instances"]]
     for group in variables["sync_groups"]:
         for name in group["instances"]:
             if name not in names:
-                yield f"keepalived_sync_groups {group['name']}: there is no instance {suggest(name, names)}"
+                yield ErrorMessage(
+                    f"keepalived_sync_groups {group['name']}: there is no instance {suggest(name, names)}",
+                    "unknown-value",
+                )
     for variable, section in ((name, entry) for name in ("instances", "sync_groups") for entry in variables[name]):
         where = f"keepalived_{variable} {section['name']}"
         for event in section["notify"]:
             if event not in _EVENTS:
-                yield f"{where}: notify has no event {suggest(event, _EVENTS)}"
+                yield ErrorMessage(f"{where}: notify has no event {suggest(event, _EVENTS)}", "unknown-key")
         for key in _TRACK_LISTS:
             tracked = [entry.get("name") if isinstance(entry, Mapping) else entry for entry in section[key]]
             if not all(isinstance(name, (str, int)) for name in tracked):
-                yield f"{where}, {key}: each entry is a name, or a dictionary with 'name' and 'weight'"
+                yield ErrorMessage(
+                    f"{where}, {key}: each entry is a name, or a dictionary with 'name' and 'weight'", "wrong-type"
+                )
     for script in variables["scripts"]:
         if bool(script.get("service")) == bool(script.get("command")):
-            yield f"keepalived_scripts {script['name']}: give either service or command"
+            yield ErrorMessage(f"keepalived_scripts {script['name']}: give either service or command", "conflict")
         yield from _check_arguments(f"keepalived_scripts {script['name']}, check", script["check"])
 
 
@@ -238,8 +264,11 @@ def _check_arguments(where: str, arguments: Sequence[str]) -> Iterator[str]:
         unquoted = re.sub(r"'[^']*'", "x", argument)
         if not argument or (re.search(r"\s", unquoted) and not re.match(r"-[\w-]+ ", unquoted)):
             yield (
-                f"{where} entry {number}: is empty or contains a blank, where keepalived would split it. "
-                "Write an entry for each argument, or put single quotes into the entry: \"'Host: shop'\""
+                ErrorMessage(
+                    f"{where} entry {number}: is empty or contains a blank, where keepalived would split it. "
+                    "Write an entry for each argument, or put single quotes into the entry: \"'Host: shop'\"",
+                    "bad-character",
+                )
             )
 
 
@@ -247,9 +276,11 @@ def _check_lvs(servers: Sequence[_VirtualServer], groups: Sequence[str]) -> Iter
     for number, server in enumerate(servers, 1):
         where = f"keepalived_virtual_servers entry {number}"
         if sum(server.get(key, "") != "" for key in ("ip", "fwmark", "group")) != 1:
-            yield f"{where}: give exactly one of ip, fwmark and group"
+            yield ErrorMessage(f"{where}: give exactly one of ip, fwmark and group", "conflict")
         if server.get("group") and server["group"] not in groups:
-            yield f"{where}: keepalived_virtual_server_groups has no {suggest(server['group'], groups)}"
+            yield ErrorMessage(
+                f"{where}: keepalived_virtual_server_groups has no {suggest(server['group'], groups)}", "unknown-value"
+            )
 
 
 def _find_warnings(variables: Variables) -> Iterator[str]:

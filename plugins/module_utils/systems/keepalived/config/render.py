@@ -16,7 +16,7 @@ from ....pipeline.render.program_files import describe_script, describe_zipapp
 from ....pipeline.render.templates import NoValues, Render, Template
 from ....pipeline.rendered_files import RenderedFile
 from ..types import Config, ConfValues, KeepalivedHost, Params, UnitValues
-from .calls import RUNNER, is_for_one_node
+from .calls import RUNNER, ZIPAPP_SUFFIX, is_for_one_node
 from .checks import TRIAL_FILE
 from .header import NOT_SHARED, OWN_TEMPLATE, add_header, hash_text
 from .launcher import add_launcher, format_launcher
@@ -121,7 +121,7 @@ def list_programs(directory: str, conf_text: str) -> Iterator[FileEntry]:
     """Yield the role's programs. keepalived may start one at any time, so each comes after those that it needs."""
     if any(f"/{program} " in conf_text for program in (RUNNER, LAUNCHER, "steadfast-check")):
         yield describe_zipapp(
-            f"{directory}/{RUNNER}.pyz", "systems.keepalived.config.runner.program", "programs.bytecode"
+            f"{directory}/{RUNNER}{ZIPAPP_SUFFIX}", "systems.keepalived.programs.program", "programs.bytecode"
         )
         yield describe_script("keepalived", "steadfast_run.py", f"{directory}/{RUNNER}")
     yield describe_script("keepalived", "steadfast-check", f"{directory}/steadfast-check")

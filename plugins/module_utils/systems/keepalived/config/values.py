@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from ....host.network import Interfaces
-from ....pipeline.errors import ValidationError, raise_errors, suggest
+from ....pipeline.errors import ErrorMessage, ValidationError, raise_errors, suggest
 from ..types import InstanceParams, KeepalivedCluster, OtherRouter, Params, State, Values, VrrpValues
 from .arp_check import decide_arp_check
 from .params import parse_instance, parse_source_addresses
@@ -52,7 +52,7 @@ def compute_values(cluster: KeepalivedCluster) -> dict[str, Values]:
                 for entry in params["instances"]
             }
         except ValidationError as error:
-            errors += error.messages
+            errors += error.args
             continue
         scripts = {
             name: [add_peers(script, instances[name][0]) for script in entries]
@@ -77,15 +77,22 @@ def compute_priorities(instance: InstanceParams, members: Sequence[str], start: 
     where = f"keepalived_instances {instance['name']}"
     preferred = instance["preferred"]
     if preferred and preferred not in members:
-        raise ValidationError(f"{where}: preferred is not one of the members: {suggest(preferred, members)}")
+        raise ValidationError(
+            ErrorMessage(
+                f"{where}: preferred is not one of the members: {suggest(preferred, members)}", "unknown-value"
+            )
+        )
     unknown = [name for name in instance["priorities"] if name not in members]
-    raise_errors(f"{where}: priorities names the unknown member {suggest(name, members)}" for name in unknown)
+    raise_errors(
+        ErrorMessage(f"{where}: priorities names the unknown member {suggest(name, members)}", "unknown-value")
+        for name in unknown
+    )
     order = sorted(members, key=lambda member: member != preferred)
     fitting_step = max(1, min(step, (start - 1) // max(1, len(order) - 1)))
     priorities = {member: start - fitting_step * position for position, member in enumerate(order)}
     priorities.update(instance["priorities"])
     raise_errors(
-        f"{where}: the priority of {member} must be between 1 and 255, not {priority}"
+        ErrorMessage(f"{where}: the priority of {member} must be between 1 and 255, not {priority}", "out-of-range")
         for member, priority in priorities.items()
         if not 1 <= priority <= 255
     )
@@ -110,8 +117,11 @@ def _list_addresses(node: _Node) -> list[str]:
 def _check_interfaces(params: Params, node: _Node) -> list[str]:
     """Return errors for interfaces that the node lacks. Only with ``dynamic_interfaces`` does keepalived wait."""
     return [
-        f"keepalived_instances {instance['name']}: {node.name} has no interface "
-        + suggest(instance["interface"], node.interfaces)
+        ErrorMessage(
+            f"keepalived_instances {instance['name']}: {node.name} has no interface "
+            + suggest(instance["interface"], node.interfaces),
+            "unknown-value",
+        )
         for instance in params["instances"]
         if instance["interface"] not in ("", *node.interfaces) and not params["has_dynamic_interfaces"]
     ]
@@ -123,7 +133,10 @@ def _check_vips(params: Params, state: State) -> list[str]:
     The rules check this too, but later: a node whose only address is a VIP would fail for lack of a source address.
     """
     return [
-        f"keepalived_instances: {entry['address']} is on {interface} of {params['host']} already, {NOT_A_FREE_ADDRESS}"
+        ErrorMessage(
+            f"keepalived_instances: {entry['address']} is on {interface} of {params['host']} already, {NOT_A_FREE_ADDRESS}",
+            "conflict",
+        )
         for interface, entries in state["interfaces"].items()
         for entry in entries
         if entry["address"] in params["vips"] and entry["address"] not in state["vips"]
@@ -177,9 +190,15 @@ def _find_interface(instance: InstanceParams, node: _Node) -> str:
         for interface, entries in node.interfaces.items():
             if any(ipaddress.ip_address(entry["address"]) in network for entry in entries):
                 return interface
-        raise ValidationError(f"{where}: {node.name} has no address in {instance['network']}. Correct network")
+        raise ValidationError(
+            ErrorMessage(
+                f"{where}: {node.name} has no address in {instance['network']}. Correct network", "unknown-value"
+            )
+        )
     if not node.default_interface:
-        raise ValidationError(f"{where}: {node.name} has no default route. Set interface or network")
+        raise ValidationError(
+            ErrorMessage(f"{where}: {node.name} has no default route. Set interface or network", "missing")
+        )
     return node.default_interface
 
 
@@ -214,16 +233,22 @@ def _find_source(instance: InstanceParams, family: int, node: _Node, vips: Colle
         return configured[0]
     if not node.interfaces:
         raise ValidationError(
-            f"{where}: the address of {node.name} is not known, because it is not in this run. "
-            f"Set keepalived_addresses for it, for example "
-            f"{{{node_instance['interface'] or node_instance['name']}: 192.0.2.1}}"
+            ErrorMessage(
+                f"{where}: the address of {node.name} is not known, because it is not in this run. "
+                f"Set keepalived_addresses for it, for example "
+                f"{{{node_instance['interface'] or node_instance['name']}: 192.0.2.1}}",
+                "missing",
+            )
         )
     interface = _find_interface(node_instance, node)
     for entry in sorted(node.interfaces.get(interface, []), key=lambda entry: entry["scope"] == "link"):
         if ipaddress.ip_address(entry["address"]).version == family and entry["address"] not in vips:
             return entry["address"]
     raise ValidationError(
-        f"{where}: {node.name} has no IPv{family} address of its own on {interface}. Set keepalived_addresses for it"
+        ErrorMessage(
+            f"{where}: {node.name} has no IPv{family} address of its own on {interface}. Set keepalived_addresses for it",
+            "missing",
+        )
     )
 
 

@@ -18,7 +18,7 @@ from ..config.weights import read_weighted_checks
 from ..types import CloudRoute, ScriptFailure, State
 
 if TYPE_CHECKING:
-    from ..config.runner.records import Record
+    from ..programs.records import Record
 
 
 def add_results(state: State, document: Document, failed: Mapping[str, str]) -> None:

@@ -19,6 +19,7 @@ from ....trust.commands import is_root
 from ..config.calls import Call, list_calls, list_other_calls
 from ..config.parser import Document, Statement, find_all, get_value, merge_blocks
 from .config_test import has_user
+from .zipapps import list_zipapps
 
 NOTIFY_KEYWORDS = ("notify", "notify_master", "notify_backup", "notify_fault", "notify_stop")
 #: What they do depends on the name by which they are called. On Debian, pidof is a link to killall5.
@@ -62,7 +63,7 @@ def _check_root_commands(call: Call, role_files: Collection[str]) -> Iterator[Fi
     program = call.line.value.split()[0]
     is_service_check = program.endswith("/steadfast-check")
     if call.kind and program not in role_files:
-        for path in (program, f"{program}.pyz"):
+        for path in (program, *list_zipapps(program)):
             yield from check_root_command(name, [path], location)
     if call.line.launcher and call.line.launcher not in role_files:
         yield from check_root_command(name, [call.line.launcher], location, user=call.user)

@@ -9,7 +9,7 @@ from typing import Optional, TypedDict
 from ....host.directories import DirectoryNeed, require_trusted
 from ....uninstall.types import Footprint
 from ..config.checks import TRIAL_FILE
-from ..config.runner.records import RESULTS_DIR
+from ..programs.records import RESULTS_DIR
 from ..types import Config, Params
 
 _RUNTIME_ENTRIES = ("*.tried", "*.restart")

@@ -21,7 +21,7 @@ from module_utils.daemon.host.process.worker import Outcome
 from module_utils.daemon.host.resources.cloud_addresses import CloudAddresses
 from module_utils.daemon.protocol.clock import SECOND
 from module_utils.programs import user_commands
-from module_utils.systems.keepalived.config.runner import cloud, records
+from module_utils.systems.keepalived.programs import cloud, records
 from node_programs import install_agent_library, read_agent
 
 from simulator.samples import build_sample

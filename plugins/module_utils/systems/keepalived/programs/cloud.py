@@ -11,9 +11,9 @@ import subprocess
 import sys
 import time
 
-from .....programs.cloud_calls import DEFAULT_INTERVAL_S, CallSchedule
-from .....programs.user_commands import ROUTED_ELSEWHERE, ask_status_command, run_user_command
-from .....trust.commands import describe_unsafe_command
+from ....programs.cloud_calls import DEFAULT_INTERVAL_S, CallSchedule
+from ....programs.user_commands import ROUTED_ELSEWHERE, ask_status_command, run_user_command
+from ....trust.commands import describe_unsafe_command
 from .ip import run_ip
 from .records import RESULTS_DIR, load_record, report_result, save_record
 from .words import decode_word

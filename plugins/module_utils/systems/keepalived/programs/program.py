@@ -15,8 +15,8 @@ import contextlib
 import os
 import signal
 
-from .....programs.user_commands import run_user_command
-from .....trust import approval
+from ....programs.user_commands import run_user_command
+from ....trust import approval
 from .cloud import keep_assigned, start_assigning
 from .health import check_health
 from .records import create_directory, report_result

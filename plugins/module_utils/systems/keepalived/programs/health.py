@@ -8,7 +8,7 @@ import contextlib
 import os
 import time
 
-from .....programs.user_commands import run_user_command
+from ....programs.user_commands import run_user_command
 from .peers import NOTICE, NOTICE_SECONDS, find_dead_peers, list_addresses, open_listeners, receive, send_notice
 from .records import RESULTS_DIR, load_record, report_result
 from .words import decode_word
@@ -78,7 +78,7 @@ def _is_served(name: str, command: list[str], error: str) -> bool:
         with contextlib.suppress(OSError):
             os.unlink(path)
         return True
-    from .....programs.busy_service import is_check_excused  # noqa: PLC0415 - a try that passes does not load it
+    from ....programs.busy_service import is_check_excused
 
     return is_check_excused(command, error, path)
 
