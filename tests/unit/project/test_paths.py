@@ -31,6 +31,7 @@ EXCEPTIONS = {
     "elasticsearch/config/params.py": "names the default in a message",
     "heartbeat/change/scripts.py": "what ProtectHome= and PrivateTmp= hide",
     "keepalived/rules/lvs.py": "a remedy names where the system has its kernel settings",
+    "redis_cluster/change/plan.py": "where the FHS has sources",
     "keepalived/config/calls.py": "a program of a package",
     "keepalived/config/checks.py": "the mark of a trial has to be gone after a reboot",
     "keepalived/programs/records.py": "the results have to be gone after a reboot",
