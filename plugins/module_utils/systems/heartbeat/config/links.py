@@ -85,7 +85,8 @@ def _find_device(link: Link, variable: str, member: LinkedMember, vips: Collecti
     if not member.default_interface:
         raise ValidationError(
             ErrorMessage(
-                f"{variable}: {member.host} has no default route, so the device is unknown. Set device or network there",
+                f"{variable}: {member.host} has no default route, so the device is unknown. "
+                "Set device or network there",
                 "missing",
             )
         )

@@ -165,7 +165,7 @@ def _check_installation(variables: Variables) -> list[str]:
 
 
 def _check_hooks(hooks: Sequence[dict[str, str]], files: Sequence[dict[str, str]]) -> list[str]:
-    errors = []
+    errors: list[str] = []
     for hook in hooks:
         variable = f"heartbeat_notify_hooks {hook['name']}"
         if not _HOOK_NAME.fullmatch(hook["name"]):

@@ -138,7 +138,7 @@ def _check_address(variable: str, address: Address) -> list[str]:
         ip = ipaddress.ip_address(address["ip"])
     except ValueError:
         return [ErrorMessage(f"{variable}: invalid address {address['ip']!r}. Example: 192.0.2.10/24", "wrong-format")]
-    errors = []
+    errors: list[str] = []
     if not 0 <= address.get("prefix", 0) <= ip.max_prefixlen:
         errors.append(
             ErrorMessage(

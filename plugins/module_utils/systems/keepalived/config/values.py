@@ -134,7 +134,8 @@ def _check_vips(params: Params, state: State) -> list[str]:
     """
     return [
         ErrorMessage(
-            f"keepalived_instances: {entry['address']} is on {interface} of {params['host']} already, {NOT_A_FREE_ADDRESS}",
+            f"keepalived_instances: {entry['address']} is on {interface} of {params['host']} already, "
+            f"{NOT_A_FREE_ADDRESS}",
             "conflict",
         )
         for interface, entries in state["interfaces"].items()
@@ -246,7 +247,8 @@ def _find_source(instance: InstanceParams, family: int, node: _Node, vips: Colle
             return entry["address"]
     raise ValidationError(
         ErrorMessage(
-            f"{where}: {node.name} has no IPv{family} address of its own on {interface}. Set keepalived_addresses for it",
+            f"{where}: {node.name} has no IPv{family} address of its own on {interface}. "
+            "Set keepalived_addresses for it",
             "missing",
         )
     )

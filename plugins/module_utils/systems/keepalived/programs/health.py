@@ -78,7 +78,7 @@ def _is_served(name: str, command: list[str], error: str) -> bool:
         with contextlib.suppress(OSError):
             os.unlink(path)
         return True
-    from ....programs.busy_service import is_check_excused
+    from ....programs.busy_service import is_check_excused  # noqa: PLC0415 - a try that passes does not load it
 
     return is_check_excused(command, error, path)
 
