@@ -17,7 +17,7 @@ from ..module_utils.pipeline.planning.baseline import HEALTHY, is_inherited
 from ..module_utils.pipeline.planning.policy import list_acceptable, list_notes, list_warnings
 from ..module_utils.pipeline.planning.vips import qualify_summary
 from ..module_utils.pipeline.refusal import Verdict
-from ..module_utils.pipeline.types import AnyCluster
+from ..module_utils.pipeline.types import AnyCluster, build_nodes
 from ..module_utils.pipeline.variables.options import Option
 from ..plugin_utils.runtime.output import INHERITED_OUTAGE, print_warning
 from ..plugin_utils.steps.clients import collect_clients
@@ -45,7 +45,8 @@ class ActionModule(StepAction):
                 cluster = collect_cluster(self, STATE.collect(self.task_vars, self.hosts))
                 clients = collect_clients(self, cluster.states, CLIENT.collect(self.task_vars, self.hosts))
             else:
-                cluster = AnyCluster([self.host], {}, {self.host: self.arguments["state"]}, request=self.request)
+                nodes = build_nodes({self.host: {}}, {self.host: self.arguments["state"]})
+                cluster = AnyCluster([self.host], nodes, request=self.request)
                 clients = None
         except ValidationError as error:
             message = format_list("The health of the cluster could not be checked.", error.messages)
