@@ -14,6 +14,7 @@ from module_utils.catalogue.finding import Finding, NotChecked, Value
 from module_utils.catalogue.output import format_findings, format_values
 from module_utils.catalogue.rule import Gate, Results
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.phases import SharedPhase
 from module_utils.pipeline.plan import Plan, Step
 from module_utils.pipeline.planning.assessment import Decision
 from module_utils.pipeline.planning.policy import judge_health, judge_plan, list_notes, list_warnings
@@ -130,7 +131,7 @@ def test_verify_warns_of_risks_and_notes_the_rest_with_its_reason() -> None:
 def test_a_plan_warns_of_a_gap_only_if_it_concerns_the_change_or_the_clients(is_changing: bool) -> None:
     planned = Results(not_checked=[NotChecked("new file"), NotChecked("usual", is_usual=True)])
     running = Results(not_checked=[NotChecked("runtime"), NotChecked("clients", hides_service=True)])
-    plan = Plan(steps=[Step("n1", "reload", "a change")] * is_changing)
+    plan = Plan(steps=[Step(SharedPhase.LOAD, "n1", "reload", "a change")] * is_changing)
     decision = Decision(plan, judge_plan(planned, running, [], Acceptance()), Verdict())
     assert decision.list_warnings() == ["not checked: new file"] * is_changing + ["not checked: clients"]
 
