@@ -15,6 +15,8 @@ from ..catalogue.wrapping import wrap_rows
 from .types import Arguments
 
 _NODES_PER_ROW = 3
+#: The reason of a step that is planned when its turn has come, and may then have nothing to do.
+IF_NEEDED = "if that is needed then"
 
 #: ``packages`` and ``install`` have the tag install: a running daemon does not notice them. ``packages`` are what the
 #: program needs to test the new files, so they come first. All other steps have the tag config.

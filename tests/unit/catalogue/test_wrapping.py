@@ -11,7 +11,7 @@ import pytest
 from ansible_collections.steadfast.ha.plugins.plugin_utils.runtime import output
 from module_utils.catalogue.wrapping import wrap_text
 from module_utils.drill.report import text as drill_text
-from module_utils.pipeline.plan import Step, format_rows
+from module_utils.pipeline.plan import Row, format_rows
 from steadfast_changes import read_plan
 
 PROSE = " ".join(["the node's well-known word"] * 12)
@@ -60,7 +60,7 @@ def test_a_diff_is_not_wrapped_but_the_list_after_it_is(start: str) -> None:
 
 def test_a_table_wraps_its_cells_and_the_lab_reads_them_again() -> None:
     nodes = [f"web{number}.frankfurt.example.org" for number in range(3)]
-    table = format_rows([Step(", ".join(nodes), PROSE, f"why {PROSE}"), Step("db1", "reload", "a change")])
+    table = format_rows([Row(", ".join(nodes), PROSE, f"why {PROSE}"), Row("db1", "reload", "a change")])
     assert get_width(table) <= 120
     assert read_plan(f"{table}\n", nodes[2]) == f"{PROSE}  nothing  why {PROSE}"
     assert read_plan(f"{table}\n", "db1") == "reload  nothing  a change"
@@ -68,7 +68,7 @@ def test_a_table_wraps_its_cells_and_the_lab_reads_them_again() -> None:
 
 
 def test_a_secret_is_masked_before_its_cell_is_wrapped() -> None:
-    assert "word" not in format_rows([Step("n1", "reload", PROSE)], lambda cell: cell.replace(PROSE, "***"))
+    assert "word" not in format_rows([Row("n1", "reload", PROSE)], lambda cell: cell.replace(PROSE, "***"))
 
 
 def test_sections_and_warnings_fit_with_ansibles_prefix(capsys: Any) -> None:

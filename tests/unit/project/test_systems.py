@@ -30,11 +30,11 @@ def test_the_table_has_every_system() -> None:
 def test_the_main_task_files_are_alike(system: str) -> None:
     assert read_tasks(system, "main.yml") == read_tasks("heartbeat", "main.yml")
     # A role may read something else first, and names its tasks in its own words.
-    own_lines = r"(?m)^ *(- name:|#|module_defaults:|group/).*\n"
+    own_lines = r"(?m)^ *(- name:|#|module_defaults:|group/|block:).*\n"
     # Elasticsearch tests its files by a start, which the step validate must not make.
     own_lines += r"|^ *ansible.builtin.include_tasks: test_first.yml\n.*\n\n"
     tasks, heartbeat_tasks = (
-        re.sub(own_lines, "", read_tasks(name, "cluster.yml")).partition("tasks/plan.yml")[2]
+        re.sub(own_lines, "", read_tasks(name, "cluster.yml")).partition("tasks/plan.yml")[2].split()
         for name in (system, "heartbeat")
     )
     assert "change.yml" in tasks

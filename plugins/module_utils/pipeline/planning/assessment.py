@@ -15,7 +15,7 @@ from ...catalogue.rule import Results, apply_rules
 from ...catalogue.rules.members import MEMBER_UNKNOWN
 from ..endings import SERVICE_ENDS
 from ..errors import ValidationError
-from ..plan import Plan
+from ..plan import IF_NEEDED, Plan
 from ..refusal import RefusalError, Verdict
 from ..system import AnySystem
 from ..types import AnyCluster, CommonState
@@ -147,7 +147,7 @@ def decide_plan(
         planned.findings = [replace(entry, refusal="never") if entry.may_come else entry for entry in planned.findings]
     new_hosts = _list_new_hosts(cluster, plan)
     running = _apply_before(system, cluster, new_hosts, clients)
-    if cluster.validated and (plan is None or plan.changes):
+    if cluster.validated and (plan is None or any(row.reason != IF_NEEDED for row in plan.rows)):
         running.findings = _drop_leaving(running.findings, planned_facts)
     verdict = judge_plan(planned, running, [*gates, *(plan.findings if plan else ())], acceptance)
     verdict = fit_remedies(system, verdict, cluster.variables)

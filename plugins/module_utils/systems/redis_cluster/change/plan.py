@@ -15,7 +15,7 @@ from ....catalogue.finding import Finding
 from ....pipeline.endings import refuse_endings
 from ....pipeline.errors import shorten_reasons
 from ....pipeline.phases import RemoveSecrets, SharedPhase, Wait
-from ....pipeline.plan import BasePhase, Plan, Row, Step, Turn, add_packages
+from ....pipeline.plan import IF_NEEDED, BasePhase, Plan, Row, Step, Turn, add_packages
 from ....pipeline.types import Arguments
 from ..config.module_options import Connection
 from ..config.passwords import ADVISE_REVOKE, NO_PASSWORD
@@ -40,7 +40,7 @@ from .instance.formats import identify_format
 from .phases import Apply, Build, Failover, Instances, Phase, Restart, Spread, SupportFiles, SwitchTls, Topology
 from .starts import TAKE_OVER, StartPlan
 
-_REPAIR = Row("cluster", "repair", "if that is needed then")
+_REPAIR = Row("cluster", "repair", IF_NEEDED)
 
 
 def plan_change(cluster: RedisCluster) -> Plan:
