@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from typing import Optional
 
 import pytest
-from module_utils.pipeline.plan import Step, format_rows
+from module_utils.pipeline.plan import Row, format_rows
 from module_utils.uninstall.types import Footprint
 from steadfast_changes import LANDMARKS, FirstRun, Snapshot, find_leftovers, find_unplanned
 
@@ -20,13 +20,13 @@ FOOTPRINT = Footprint(
     units=["ha.service"], paths=["/etc/ha/*.conf", "/etc/ssh", "/etc/fstab"], addresses=["192.0.2.10"]
 )
 STEPS = [
-    Step("web1, web2", "install ha", "missing; packages: ha-tools, rsync"),
-    Step("web1", "install support files", "user ha; file /etc/default/ha"),
-    Step("web1", "write the names of the members", "/etc/hosts differs"),
-    Step("web1", "set the firewall openings", "missing"),
-    Step("web1", "disable nginx.service at boot", "the cluster starts it"),
-    Step("web1", "set kernel settings", "net.ipv6.ip_nonlocal_bind is 0, not 1"),
-    Step("web2", "install telnet", "missing"),
+    Row("web1, web2", "install ha", "missing; packages: ha-tools, rsync"),
+    Row("web1", "install support files", "user ha; file /etc/default/ha"),
+    Row("web1", "write the names of the members", "/etc/hosts differs"),
+    Row("web1", "set the firewall openings", "missing"),
+    Row("web1", "disable nginx.service at boot", "the cluster starts it"),
+    Row("web1", "set kernel settings", "net.ipv6.ip_nonlocal_bind is 0, not 1"),
+    Row("web2", "install telnet", "missing"),
 ]
 NGINX_AT_BOOT = "/etc/systemd/system/multi-user.target.wants/nginx.service"
 PLANNED: list[Edit] = [
@@ -86,7 +86,7 @@ def make_snapshot(*edits: Edit) -> Snapshot:
     return snapshot
 
 
-def list_unplanned(*edits: Edit, steps: Sequence[Step] = STEPS, around_dpkg: Sequence[Snapshot] = ()) -> list[str]:
+def list_unplanned(*edits: Edit, steps: Sequence[Row] = STEPS, around_dpkg: Sequence[Snapshot] = ()) -> list[str]:
     run = FirstRun(
         node="web1",
         nodes=["web1", "web2"],
@@ -110,7 +110,7 @@ def test_a_planted_change_is_found(edit: Edit) -> None:
 
 @pytest.mark.parametrize("edit", PLANNED, ids=str)
 def test_a_usual_change_is_found_if_the_plan_does_not_name_it(edit: Edit) -> None:
-    assert list_unplanned(edit, steps=[Step("web1", "start", "it does not run")]) == [edit[1]]
+    assert list_unplanned(edit, steps=[Row("web1", "start", "it does not run")]) == [edit[1]]
 
 
 @pytest.mark.parametrize(

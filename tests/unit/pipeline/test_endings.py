@@ -85,7 +85,7 @@ def test_a_host_of_another_cluster_is_never_stopped(system: str) -> None:
 
 
 def test_no_other_task_file_removes_a_host() -> None:
-    paths = [path for path in ROOT.glob("roles/*/tasks/*.yml") if "remove_secrets" in path.read_text()]
+    paths = [path for path in ROOT.glob("roles/*/tasks/*.yml") if "remove_secrets.yml" in path.read_text()]
     tested = {"cluster/remove_members", "pacemaker/remove_nodes", "tomcat/remove_instances"}
     # SYSTEM_leaving takes only hosts of the cluster's own group.
     for_members = {"elasticsearch/remove_nodes", "redis_cluster/retire"}

@@ -36,7 +36,10 @@ def test_the_launcher_finds_its_modules_after_each_file(tmp_path: Path) -> None:
         assert not errors or ("in main" in errors and "ValueError" in errors), errors
 
     for entry in list_programs(str(tmp_path), "/steadfast-run "):
-        Path(entry["path"][0]).write_bytes(decode_content(entry).replace(b"/run/steadfast-vrrp", bytes(tmp_path)))
+        content = decode_content(entry)
+        if entry["path"] == [str(launcher)]:
+            content = content.replace(b"/run/steadfast-vrrp", bytes(tmp_path))
+        Path(entry["path"][0]).write_bytes(content)
         check_imports()
     assert find_leftovers(list_paths(tmp_path, "/steadfast-run ")) == [str(former)]
     former.unlink()
