@@ -112,23 +112,43 @@ releases:
         corosync, Pacemaker and their resources go on.
       - all roles - ``-e ha_resource`` is refused by a playbook that does not read
         it, and an empty ``-e target`` by each. Leave them out.
+      - all roles - a text is refused if a file on its way would change it, such as
+        a blank or ``%`` in a directory of a service, ``{`` in ``corosync.conf``,
+        ``${`` in a password of Tomcat, or ``{#`` without ``!unsafe``. The message
+        names the variable and the character. Choose another value.
       - all roles - a timer far outside of its plausible range is refused. Correct
         its unit, or add the name of the variable to ``ha_accept``.
+      - 'all roles - a value that YAML or an INI inventory has changed is refused,
+        such as the password ``0123``, the version ``8.10`` or ``051`` as a router
+        id. So is ``yes`` or ``true`` as a password or in an environment, and, before
+        ansible-core 2.19, each password that is a number without quotes. Run ``--check``
+        once. A running cluster has the changed value. To keep it, write that value
+        in quotes: ``''83''`` for ``0123``, and ``''True''`` for ``true``. ``ansible
+        HOST -m debug -a var=NAME`` shows it. See ``docs/systems/variables.md``.'
       - all roles - a variable whose name is nearly one of ours is refused, such as
         ``redis_cluster_tls`` for ``redis_cluster_tls_enabled``. Run ``--check`` once.
         Before you correct such a name, read what the right variable will change.
         If the variable is your own and none of your files reads it, add its name
         to ``ha_accept``. See ``docs/systems/variables.md``.
+      - all roles - each parser has limits of size, nesting, includes and expansion.
+        ``docs/your-files.md`` lists them.
       - all roles - verify fails if the cluster would not survive the loss of a node,
         also if you have stopped or drained the standby, or have named it in ``SYSTEM_absent_members``.
         If a schedule or a play verifies during such work, accept the findings that
         the error names, such as ``-e ha_accept=no-standby``. Main runs, verbs and
         ``maintain`` still only warn.
+      - all roles - your own templates have to be in UTF-8. Convert another one with
+        ``iconv -f ISO-8859-1 -t UTF-8``. A BOM is dropped, and CRLF becomes LF. An
+        XML file that declares another encoding now declares UTF-8, in which it is
+        written. A file that changes by this causes one reload or restart.
       - elasticsearch - **backups of earlier versions lack all data streams**, and
         all indices whose name begins with a dot. On version 7, they also lack closed
         indices. Run ``elasticsearch_backup`` now. ``elasticsearch_snapshot_indices``
         is now ``["*"]``. Remove ``-.*`` from your own value, and from your snapshot
         policies. The same holds for the option ``indices`` of the module ``elasticsearch_snapshot``.
+      - elasticsearch - ``${NAME}`` in ``elasticsearch_config`` is refused if the
+        unit does not set that variable. If a drop-in of your own sets it, move the
+        line to ``elasticsearch_unit_extra``.
       - elasticsearch - ``elasticsearch_restore_drill`` fails if the snapshot lacks
         an index or a data stream that existed when it was taken. To test a snapshot
         of a part of your data, name that part in ``elasticsearch_snapshot_indices``.
@@ -147,6 +167,10 @@ releases:
         without replicas, stay warnings. Remove the cause, or name the finding in
         ``ha_accept``.
       - elasticsearch_info - the return value ``snapshots`` is now ``contents.snapshots``.
+      - 'heartbeat - the daemon no longer reads files in UTF-16, and the plan refuses
+        a node that has one, before any restart. Convert each such file on the node:
+        ``text=$(iconv -f UTF-16 -t UTF-8 FILE) && printf ''%s\n'' "$text" > FILE``.
+        That keeps its mode.'
       - heartbeat - verify fails with ``network-answers-arp`` if the network answers
         ARP in place of a peer, because a power loss would move no service. Let the
         nodes ping each other, and set ``heartbeat_network_answers_arp`` to true.
@@ -165,10 +189,36 @@ releases:
         and the plan warns if it is off. Add ``arp_check: true`` to it, or ``arp_check:
         false``. With multicast, the check needs ``keepalived_addresses`` for a member
         that is down.'
+      - keepalived - an entry of ``keepalived_scripts[].check`` that keepalived would
+        split at a blank is refused, except the first, and an option with its value.
+        Write an entry for each argument, or put single quotes into the entry.
       - keepalived, heartbeat and pacemaker - verify fails with ``service-config-invalid``
         if a running nginx, HAProxy or Apache would not start again with its files.
         It did not test a running nginx, and only warned of the others. Correct the
         file that it names.
+      - make - the targets of a clone, such as ``make rehearse``, run on Python 3.15
+        and ansible-core 2.22. They download that Python if the machine has none.
+        Without access to the internet, install it first. The collection itself still
+        runs on ansible-core 2.16 and newer.
+      - 'pacemaker - values that a fence agent does not understand are refused: seconds
+        with a unit, ``y``, ``n``, ``t`` or ``f`` for a boolean, and a plug with a
+        blank. Write ``10`` for ``10s``, ``true`` or ``false``, and the number or
+        UUID of the plug.'
+      - 'pacemaker - verify fails for a resource of ``pacemaker_cib_template`` that
+        an operator has deleted or stopped. Run the role once after the upgrade: it
+        records the resources and locations of the template on the nodes. Until then,
+        a ban in the template counts as made by hand.'
+      - pacemaker - verify fails if no other node would use a fence device for a member.
+        It asks the fencer, so it notices a device that does not know the name of
+        a node, or is banned from the others. All devices of one fence level have
+        to answer. Correct ``nodes``, ``ports`` or the ban.
+      - pacemaker - verify fails with ``no-takeover`` if a ban that was made by hand
+        leaves a resource without a standby, and with ``maintenance-left-on`` for
+        a resource that was set to unmanaged by hand. If you want that limit, declare
+        it in ``pacemaker_locations`` or in the ``meta`` of the resource.
+      - pacemaker - verify fails with ``sbd-disk-lost`` if a node cannot read most
+        disks of SBD. While sbd would reset a node for that, an uninstall refuses,
+        and so does a run that stops Pacemaker. Bring the disks back, or see ``docs/systems/pacemaker-sbd.md``.
       - redis_cluster - after a crash, a master starts only when a replica has taken
         over. So a kill moves the master, until the failback a minute later. While
         a replica is frozen, its crashed master stays down. Run the playbook once
@@ -183,6 +233,17 @@ releases:
         cluster stays as it is, and its plan warns. To switch it, set ``tomcat_encryption_enabled``
         to true, and run once with ``-e ha_accept=replication-changes``; that ends
         all sessions. Set it to false to keep clear text.
+      - tomcat - the plan refuses to stop or drain a Tomcat of a cluster that still
+        runs with the files of 2.0.0, because it cannot send the session values that
+        were changed in place. First run ``steadfast.ha.tomcat`` with 3.0.0. To lose
+        those values instead, add ``-e ha_accept=sessions-not-copied:unknown``.
+      - tomcat - the shell of ``catalina.sh`` no longer acts on ``tomcat_java_options``,
+        and on ``JAVA_OPTS`` in ``tomcat_environment``. Quotes, ``$CATALINA_BASE``
+        and the variables of ``tomcat_environment`` work as before. Set other variables
+        in ``tomcat_environment``, and replace ``$(command)`` by a fact of Ansible
+        or a linked ``bin/setenv.sh``. If a quote is in the middle of an option, put
+        the whole option into quotes. An instance that has got a changed option so
+        far is restarted.
       - tomcat - verify fails with ``directory-not-writable`` if only some Tomcats
         can write to a directory of ``tomcat_writable_dirs``. If the hosts share it,
         give the user of Tomcat the same id on all.
@@ -191,6 +252,11 @@ releases:
         It restarts one Tomcat at a time, and keeps the sessions. Until then no Tomcat
         restarts itself, and each one that was out counts as out of date.
       bugfixes:
+      - adopt - **values that were not in UTF-8 were garbled without a warning**,
+        also passwords. XML is now read in the encoding that it declares, and such
+        a value in another file is refused with file and line. Search the directories
+        that adopt has written, and their vaults, for the character U+FFFD.
+      - all roles - the error for a password with ``{{`` could show a part of it.
       - all roles - with a misspelt ``-e target``, a verb worked on all clusters.
       - elasticsearch - a backup also has the templates, pipelines and policies of
         the cluster. Its result names what was left out.
@@ -216,6 +282,9 @@ releases:
         the elected master.
       - examples/site - ``site.yml`` ended with 0 after its own change had ended the
         service. It now ends with verify. Copy that play into your repository.
+      - heartbeat - a password of a fence device that is not in UTF-8 reaches the
+        agent unchanged.
+      - heartbeat - the way back to Linux-HA also removes ``/var/lib/heartbeat/bytecode``.
       - heartbeat, keepalived, pacemaker - a cloud address no longer uses up the provider's
         quota, which could prevent the next failover. Calls that fail are repeated
         with growing pauses, and a ``status_command`` that does not know no longer
@@ -227,16 +296,34 @@ releases:
         deleted and created again, as version 2.2.7 does not. A run restarts it.
       - keepalived, heartbeat and pacemaker - ``nginx -t`` runs in a private mount
         namespace, and changes no file and no owner. That needs Linux 5.12.
+      - keepalived, tomcat, checkup - files that include each other are refused at
+        once. Reading them could take minutes.
+      - node - your lines in ``/etc/hosts`` and similar files keep their line ends.
+        A form feed no longer ends a comment.
       - pacemaker - ``pacemaker_maintenance`` took a value of ``maintenance`` that
         is no boolean for false, and ended maintenance mode.
       - pacemaker - ``pacemaker_maintenance``, ``pacemaker_cleanup`` and ``pacemaker_clear``
         failed if ``pacemaker_absent_members`` was no list.
+      - pacemaker - an uninstall could fence a node whose resource did not stop. It
+        now goes on only when fencing is off, and names that resource.
+      - pacemaker - values of ``pacemaker_environment`` and ``pacemaker_sbd_options``
+        are quoted where they need it.
+      - pacemaker - verify did not notice a missing standby in a cluster without fencing,
+        or for a clone that ran on one node only.
+      - pacemaker - verify failed for sound clusters with SBD and the watchdog alone,
+        with ``fence_sbd`` without ``devices``, and with a slow fence device.
+      - pacemaker - with Pacemaker 3.0.2, ``fencing-enabled`` and the other new names
+        in the CIB won over the properties of the role. A run now sets both names.
       - redis_cluster - a backup replaced the former one, also with empty snapshots.
       - redis_cluster - a master that was back from a kill or a power loss before
         the election made its replicas delete writes that ``WAIT`` had confirmed.
       - redis_cluster - an upgrade to Redis 8.6 or 8.8 took no snapshots for a rollback,
         and the way back was not refused. A version that the role does not know now
         counts as one with a new data format.
+      - redis_cluster - blanks and quotes in ``tls-key-file-pass``, and in other directives
+        of ``redis_cluster_config`` that take one text, reach the server.
+      - tomcat - ``-Dpw=Tr0ub$dor`` in ``tomcat_java_options`` reached Java as ``-Dpw=Tr0ub``,
+        and a URL with ``&`` broke the start.
       - tomcat - a Tomcat that starts takes the sessions from a peer that serves and
         has all writes. It took them from the oldest peer, which could lack some.
       - tomcat - a cut or a pause in which no user wrote no longer makes a restart
@@ -248,14 +335,34 @@ releases:
       - tomcat - with encrypted sessions, an upgrade from a Tomcat before 10.1.56
         to a later one needs your consent, because the two cannot read each other's
         messages. Verify names such a mix as ``encryption-versions-differ``.
+      - tomcat, checkup - an ``Include`` of Apache is also followed if its line is
+        continued, or its path has a blank.
       major_changes:
       - tomcat - a Tomcat that lacks session writes after a cut or a pause restarts
         itself. It does so only if it has no write that a peer lacks, and if a peer
         serves. Only one restarts at a time, and at most five times in 15 minutes.
         See ``docs/systems/tomcat-sessions.md``.
       minor_changes:
+      - all roles - a run with nothing to do makes one module call less on each node.
+      - all roles - each task that changes a node has a row in the plan. So some plans
+        have more rows than before, for the same work.
+      - all roles - the records on the nodes have a format number. A file of a newer
+        version is refused, and no longer called damaged. See ``docs/stored-files.md``.
+      - elasticsearch - the plan also has rows for the removal of secrets, for declared
+        objects that are written after a change, for the wait of a repeated drain,
+        and for the end of an allocation limit before ``elasticsearch_restart``.
+      - heartbeat - the plan shows that a reload clears the failures of groups, and
+        that a migration installs support files and changes the metrics.
       - heartbeat, keepalived, pacemaker - ``cloud_address`` has the new key ``interval``,
         the seconds between two calls of ``status_command``.
+      - keepalived - the code of ``steadfast-run`` is now in ``steadfast-run.2.pyz``.
+        A run removes ``steadfast-run.pyz`` when no check can still read it. That
+        needs no reload.
+      - redis_cluster - a backup records the checksums of its snapshots, and a restore
+        compares them first.
+      - tomcat - the plan also has rows for the update of workers on a balancer whose
+        files stay, for the drain and the secrets of a Tomcat that leaves, and for
+        the record of what health checks expect.
       release_summary: The defaults are safer. Redis keeps each write that ``WAIT``
         has confirmed, a backup of Elasticsearch has the data streams, verify fails
         without a standby, and new clusters are closed. Before you upgrade, read the
@@ -271,12 +378,19 @@ releases:
         If that file is in your repository, remove the comment, and change the password.
       - mod_jk - on Debian and Ubuntu, systemd creates ``/run/lock/apache2`` at boot.
         A local user could take that name first, and Apache then did not start.
+      - pacemaker - a removed member loses the keys for ``fence_xvm`` and Pacemaker
+        Remote, and each copy of the CIB, also in an adopted cluster. It also loses
+        ``pacemaker.log`` if the CIB has passwords. Members that an earlier version
+        has removed may still have these. Delete them there, or replace them.
       - redis_cluster - ``git add .`` no longer adds a new backup. Check that your
         repository has no earlier one.
     fragments:
     - 4.0.0-cloud.yml
     - 4.0.0-elasticsearch.yml
+    - 4.0.0-files.yml
     - 4.0.0-keepalived.yml
+    - 4.0.0-pacemaker.yml
+    - 4.0.0-text.yml
     - 4.0.0-tomcat.yml
     - 4.0.0-variables.yml
     - 4.0.0.yml
@@ -284,4 +398,15 @@ releases:
     - description: Check and convert the variables of a playbook that runs no role.
       name: cluster_variables
       namespace: ''
+    plugins:
+      filter:
+      - description: Quote a value for an environment file.
+        name: environment_value
+        namespace: null
+      - description: Write the arguments of a directive of redis.conf.
+        name: redis_cluster_arguments
+        namespace: null
+      - description: Escape options of Java for catalina.sh.
+        name: tomcat_shell_options
+        namespace: null
     release_date: '2027-01-06'
