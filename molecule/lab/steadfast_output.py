@@ -14,6 +14,8 @@ from testinfra.host import Host
 _PLACEHOLDER = re.compile(r"\$REDACTED\$|VALUE_SPECIFIED_IN_NO_LOG_PARAMETER|(?<![* ])\*{8}|(?<!\*)\*{8}(?=[^*\n])")
 #: ansible-core 2.16 gives this one warning for its own task that checks the arguments of any role.
 _DEPRECATION = re.compile(r"\[DEPRECATION WARNING\](?!: Using a mapping for `action` is deprecated. Use a string)")
+#: Molecule calls ansible-config, which loads each callback of ansible-core. We use neither of these.
+_OF_ANSIBLE = re.compile(r"\]: (oneline|tree) has been deprecated")
 _PRIVATE_KEY = "PRIVATE KEY-----"
 _SHOWN_LINES = 10
 #: A command that prints the secrets of a node, and the pattern of each secret in its output.
@@ -36,7 +38,7 @@ def find_output_faults(output: str, secrets: Collection[str] = ()) -> list[str]:
     faults = {
         "secret": [line for line in lines if any(secret in line for secret in (*secrets, _PRIVATE_KEY))],
         "hidden text": [line for line in lines if _PLACEHOLDER.search(line)],
-        "deprecation": [line for line in lines if _DEPRECATION.search(line)],
+        "deprecation": [line for line in lines if _DEPRECATION.search(line) and not _OF_ANSIBLE.search(line)],
     }
     return [f"{kind}: {line.strip()[:400]}" for kind, matches in faults.items() for line in matches[:_SHOWN_LINES]]
 

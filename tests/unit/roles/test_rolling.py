@@ -12,7 +12,7 @@ from play_sandbox import conftest
 #: not the order of the inventory
 ORDER = ("gamma", "alpha", "beta")
 TASKS = {
-    "first": [{"name": "Begin", "debug": {"msg": "begin {{ inventory_hostname }} {{ cluster_turn.word }}"}}],
+    "first": [{"name": "Begin", "debug": {"msg": "begin {{ inventory_hostname }} {{ __cluster_steps.say.word }}"}}],
     "second": [
         {"name": "Break", "fail": {"msg": "on purpose"}, "when": "inventory_hostname == failing"},
         {"name": "Get lost", "ping": {}, "delegate_to": "lost", "when": "inventory_hostname == losing"},
@@ -47,7 +47,7 @@ def run_rolling_change(
         (directory / "second.yml").write_text(json.dumps([{"block": TASKS["second"], "any_errors_fatal": False}]))
         tasks = [{"block": tasks, "rescue": [{"debug": {"msg": "after the rescue of {{ inventory_hostname }}"}}]}]
     (directory / "play.json").write_text(json.dumps([{"hosts": "!lost", "gather_facts": False, "tasks": tasks}]))
-    turns = [{"name": host, "hosts": {host: {"word": host.upper()}}, "kind": ""} for host in (*ORDER, *again.split())]
+    turns = [{"name": host, "steps": {host: {"say": {"word": host.upper()}}}} for host in (*ORDER, *again.split())]
     variables = {
         "__cluster_plan": {"turns": turns}, "cluster_turn_file": str(directory / "turn.yml"),
         "failing": failing, "losing": losing,
