@@ -19,12 +19,15 @@ from module_utils.node import stored as node_files
 from module_utils.programs.stored import NewerFormatError
 from module_utils.systems.elasticsearch.config.service import Service
 from module_utils.systems.elasticsearch.read.previous import locate_previous, read_previous
+from module_utils.systems.redis_cluster.config.backups import list_backups
 from module_utils.systems.redis_cluster.programs import guard
 from module_utils.systems.tomcat.config.file_set import FileSet
 from module_utils.systems.tomcat.read import drains
 from module_utils.systems.tomcat.read import state as tomcat_state
 from module_utils.uninstall import record
 from module_utils.uninstall.record import check_version
+
+from plugins.plugin_utils.drill.store import load_progress
 
 HERE = Path(__file__).parent
 NEWER = '{"format": 2, "unknown": []}'
@@ -147,3 +150,26 @@ def test_the_guard_refuses_a_start_beside_a_newer_record(tmp_path: Path) -> None
 @pytest.mark.parametrize("path", list_files("report.json"))
 def test_the_report_of_a_release_opens(path: Path) -> None:
     assert check_report(json.loads(path.read_text()))["runs"]
+
+
+@pytest.mark.parametrize("path", list_files("shards.json"))
+def test_a_backup_of_a_release_is_found_with_all_its_snapshots(path: Path, tmp_path: Path) -> None:
+    shutil.copy(path, tmp_path)
+    snapshots = [tmp_path / f"db{number}-7000.rdb" for number in (1, 2, 3)]
+    for snapshot in snapshots:
+        snapshot.touch()
+    (backup,) = list_backups(str(tmp_path), lambda name: Path(name).read_bytes())
+    assert (backup["files"], backup["errors"]) == (list(map(str, snapshots)), [])
+
+
+@pytest.mark.parametrize("path", list_files("former.json"))
+def test_elasticsearch_knows_where_a_release_has_left_a_node(path: Path, tmp_path: Path) -> None:
+    service = Service(work_dir=str(tmp_path))
+    Path(service.backup_dir).mkdir()
+    shutil.copy(path, locate_previous(service))
+    assert read_previous(service) == json.loads(path.read_text())
+
+
+@pytest.mark.parametrize("path", list_files("state.json"))
+def test_a_game_day_of_a_release_goes_on(path: Path) -> None:
+    assert load_progress(str(path.parent)) == json.loads(path.read_text())
