@@ -20,7 +20,6 @@ from jinja2 import TemplateSyntaxError
 from ...module_utils.parsing.limits import MAX_TEXT_BYTES
 from ...module_utils.parsing.text import (
     BYTE_ORDER_MARK,
-    HAS_BYTE_ORDER_MARK,
     TextError,
     check_size,
     check_text,
@@ -36,6 +35,7 @@ from ..runtime.ansible_internals import TRUSTS_ALL_STRINGS, get_command_option, 
 from .resolve import ROLES
 from .secrets import find_secrets
 
+_HIDDEN_OPTIONS = "a byte order mark (BOM) hides the line #jinja2: from Ansible. Save the file as UTF-8 without BOM"
 _IS_UNIT = re.compile(r"\.service(\.d/[^/]+)?$")
 _UNDEFINED_NAME = re.compile(r"'(\w+)' is undefined|has no attribute '(\w+)'|filter named '([\w.]+)'")
 
@@ -149,7 +149,7 @@ def _check_source(name: str, path: str) -> None:
         check_size(len(text), text.count("\n"))
         check_utf8(text)
         if text.startswith(f"{BYTE_ORDER_MARK}#jinja2:"):
-            raise TextError(HAS_BYTE_ORDER_MARK)
+            raise TextError(_HIDDEN_OPTIONS)
     except TextError as error:
         raise ValidationError(f"template {name}, line {error.line}: {error}") from None
     except OSError as error:

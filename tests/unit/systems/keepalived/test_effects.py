@@ -10,6 +10,7 @@ from __future__ import annotations
 import copy
 import re
 from collections.abc import Sequence
+from pathlib import Path
 from typing import Any
 from unittest.mock import Mock
 
@@ -251,6 +252,15 @@ def test_every_variable_has_a_case() -> None:
 def test_a_change(variable: str, case: tuple[Any, ...], group: ServingGroup) -> None:
     group.change(**{variable: case[0]}, **dict(*case[2:]))
     assert re.search(case[1], group.describe_plan(), re.DOTALL), group.describe_plan()
+
+
+def test_a_loop_of_includes_is_not_blamed_on_the_owner_of_the_file(group: ServingGroup, tmp_path: Path) -> None:
+    loop = tmp_path / "loop.conf"
+    loop.write_text(f"include {loop}\n")
+    group.change(instances=[{**INSTANCE, "extra": f"include {loop}"}])
+    refusal = group.describe_plan()
+    assert "cannot be read to its end" in refusal
+    assert "only root" not in refusal
 
 
 def test_another_multicast_group_is_refused() -> None:

@@ -157,6 +157,14 @@ def test_an_error_has_its_code_and_its_variable(variable: str, value: Any, code:
     assert caught.value.causes == [(code, f"keepalived_{variable}")]
 
 
+def test_one_run_names_all_wrong_values() -> None:
+    instance = {**WEB, "addresses": [{"ip": "192.0.2"}], "virtual_router_id": 300}
+    with pytest.raises(ValidationError) as caught:
+        Group(2, instances=[instance], virtual_servers=[{"group": "x"}], packages=[]).plan()
+    codes = {cause.code for cause in caught.value.causes}
+    assert codes == {"wrong-format", "out-of-range", "unknown-value", "missing"}
+
+
 @pytest.mark.parametrize(
     ("command", "word"),
     [

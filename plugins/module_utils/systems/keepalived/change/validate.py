@@ -75,7 +75,7 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
 
     is_installed = os.path.exists(config["binary"])
     is_changing = change["action"] != "none"
-    unsafe = _check_files_of_root(config, options.config_id) if is_changing else []
+    unsafe = _check_files_of_root(config, options.config_id, new_document) if is_changing else []
     can_test = is_installed and is_changing and not unsafe
     test_errors = run_config_test(run, config, options.config_id) if can_test else []
     findings, unmet = _describe_test_errors(config, test_errors)
@@ -185,8 +185,10 @@ def _diff_config(conf: RenderedFile, path_in_use: str) -> str:
     return diff_texts(title, read_text(path_in_use), conf["content"], _SECRET_KEYWORDS)
 
 
-def _check_files_of_root(config: Config, config_id: str) -> list[str]:
+def _check_files_of_root(config: Config, config_id: str, document: Document) -> list[str]:
     """The directories of the role's own files are checked with its footprint."""
+    if document.is_cut_off:
+        return [f"keepalived.conf cannot be read to its end: {'; '.join(document.unreadable)}"]
     conf = config["conf"]
     reason = describe_unsafe_command([config["binary"]])
     reason = reason or describe_unsafe_includes(conf["text"], conf["path"], config_id)

@@ -54,8 +54,16 @@ def parse_params(host_input: HostInput) -> Params:
     for name in _TEMPLATE_VARIABLES:
         errors += _check_text(f"keepalived_{name}", name, variables[name], is_keyword_value=False)
     errors += [error for name in ("packages", "script_user") if not variables[name] for error in _report_empty(name)]
+    vips = []
+    for where, text in _list_vip_texts(variables["instances"]):
+        try:
+            vips.append(_parse_address(where, text))
+        except ValidationError as error:
+            errors += error.args
+    errors += check_unique("keepalived_instances", vips)
+    errors += _check_sections(variables)
+    errors += _check_lvs(variables["virtual_servers"], [group["name"] for group in variables["virtual_server_groups"]])
     raise_errors(errors)
-    raise_errors(_check_sections(variables))
     has_dynamic_interfaces = bool(variables["global_options"].get("dynamic_interfaces"))
     instances = []
     for instance in variables["instances"]:
@@ -63,13 +71,6 @@ def parse_params(host_input: HostInput) -> Params:
         is_weighted = has_weighted_check([instance, *groups], variables)
         arp_check = parse_arp_check(instance, has_dynamic_interfaces=has_dynamic_interfaces)
         instances.append(parse_instance(instance, is_weighted=is_weighted, arp_check=arp_check))
-    vips = [
-        _parse_address(f"keepalived_instances {instance['name']}", entry["ip"])
-        for instance in variables["instances"]
-        for entry in [*instance["addresses"], *instance["excluded_addresses"]]
-    ]
-    groups = [group["name"] for group in variables["virtual_server_groups"]]
-    raise_errors([*check_unique("keepalived_instances", vips), *_check_lvs(variables["virtual_servers"], groups)])
     passwords = [instance["auth"].get("password", "") for instance in variables["instances"]]
     role_params = select_keys(RoleParams, variables)
     return {
@@ -132,6 +133,13 @@ def parse_source_addresses(addresses: Mapping[str, Union[str, list[str]]]) -> di
     return {key: [_parse_address(f"keepalived_addresses {key}", entry) for entry in lists[key]] for key in lists}
 
 
+def _list_vip_texts(instances: Sequence[Variables]) -> Iterator[tuple[str, object]]:
+    """Yield each VIP as it was typed, after its place for a message."""
+    for instance in instances:
+        for entry in [*instance["addresses"], *instance["excluded_addresses"]]:
+            yield f"keepalived_instances {instance['name']}", entry["ip"]
+
+
 def _parse_address(where: str, text: object) -> str:
     try:
         return str(ipaddress.ip_interface(str(text)).ip)
@@ -176,12 +184,8 @@ def _check_string(where: str, key: str, text: str, is_keyword_value: bool) -> li
             ErrorMessage(f"{where}: the value cannot contain any of # ! {{ }}{character}. {advice}", "bad-character")
         ]
     if key not in _UNQUOTED_KEYS and (character := name_character(r'["\\]', text)):
-        return [
-            ErrorMessage(
-                f"{where}: the value cannot contain backslashes or double quotation marks{character}. Use single ones",
-                "bad-character",
-            )
-        ]
+        problem = f"the value cannot contain backslashes or double quotation marks{character}"
+        return [ErrorMessage(f"{where}: {problem}. Remove them, or use single quotation marks", "bad-character")]
     return []
 
 
