@@ -136,9 +136,12 @@ class Preprocessor:
         if not loop or not values:
             self._mark_unreadable(line, "this form of ~SEQ or ~LST is not understood")
             return
+        # All rounds are counted before the first is read, so that loops past the limit are refused at once.
+        for _value in values:
+            self._budget.add_expansion(loop[3])
         for value in values:
             self._parameters[name] = value
-            self._add_text(self._budget.add_expansion(loop[3]), line, depth)
+            self._add_text(loop[3], line, depth)
 
     def _add_included_files(self, pattern: str, line: Line, depth: int) -> None:
         for alternative in self._expand_braces(pattern.strip('"'), 0):
