@@ -229,7 +229,7 @@ def test_a_game_day_goes_on_where_it_has_stopped(project: Path, stage: Path) -> 
         variables = {"drill_gameday": drills, "drill_budget_ms": budget_ms, "drill_confirm": True}
         return run_drill(project, stage, variables, playbook="gameday")
 
-    output = run_gameday(1).stdout
+    output = run_gameday(20).stdout
     assert "The same command goes on" in " ".join(output.split()), output
     day = (stage / "report" / "latest").resolve()
     assert run_gameday(30_000).returncode == 0

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import re
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -14,7 +15,7 @@ import pytest
 import yaml
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
-from module_utils.pipeline.types import AnyCluster, Cluster, Request
+from module_utils.pipeline.types import AnyCluster, Cluster, Request, build_nodes
 from module_utils.systems.elasticsearch.config.selection import select_saved
 from module_utils.systems.elasticsearch.read.api import Client, format_path
 from module_utils.systems.elasticsearch.read.repositories import (
@@ -26,6 +27,9 @@ from module_utils.systems.elasticsearch.read.repositories import (
 from module_utils.systems.elasticsearch.read.view import read_view
 from module_utils.systems.elasticsearch.system import ELASTICSEARCH
 from module_utils.systems.elasticsearch.verbs import snapshots
+
+sys.path.insert(0, str(Path(__file__).parents[2] / "unit"))
+
 from pipeline_run import collect_arguments
 
 DEFAULTS = Path(__file__).resolve().parents[3] / "roles/elasticsearch/defaults/main.yml"
@@ -86,8 +90,10 @@ def plan(client: Client, verb: str, backup: str, snapshot_indices: list[str] = A
         "unwritable_repositories": {},
         "contents": read_contents(client, backup.partition("/")[0]),
     }
-    params = {"snapshot_indices": snapshot_indices}
-    cluster: AnyCluster = Cluster(["es1"], {"es1": params}, {"es1": state}, request=Request(verb=verb, backup=backup))
+    login = dict.fromkeys(("user", "password", "service_name", "service_user"), "")
+    params = {**login, "snapshot_indices": snapshot_indices, "snapshot_timeout": 120}
+    nodes = build_nodes({"es1": params}, {"es1": state})
+    cluster: AnyCluster = Cluster(["es1"], nodes, request=Request(verb=verb, backup=backup))
     return ELASTICSEARCH.verbs[verb].plan(cluster)
 
 

@@ -237,7 +237,7 @@ EFFECTS = {
     "appendonly": "a crash loses",
     "append_fsync": "a crash loses",
     "save_points": "a crash loses",
-    "node_timeout": "a failover takes",
+    "node_timeout": "duration of a failover",
     "maxmemory": "evicted",
     "maxmemory_policy": "evicted",
     "memory_percent": "evicted",

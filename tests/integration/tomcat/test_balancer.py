@@ -117,7 +117,8 @@ def test_what_an_operator_has_drained_or_stopped_stays_so(site: Any) -> None:
     assert "it was stopped by hand" in str(site.read_states()["app3"]["problems"])
     (app3.base / "conf/logging.properties").write_text("")
     plan = site.plan(mod_jk_log_level="warn")
-    assert [step.action for step in plan.rows] == ["write files, leave stopped", "reload Apache"]
+    actions = ["write files, leave stopped", "reload Apache", "save what health checks expect"]
+    assert [step.action for step in plan.rows] == actions
     site.apply(plan)
     assert (app3.pid, read_activations(site)["app2"]) == (0, "disabled")
     assert (app3.base / "conf/logging.properties").read_text()
