@@ -111,6 +111,7 @@ def test_a_flood_in_the_name_of_the_peer_does_not_silence_it(cluster: Cluster) -
     assert_nothing_happened(cluster)
 
 
+@pytest.mark.slow
 @pytest.mark.fault("Ten thousand requests come to the control socket at once", "They wait, heartbeats do not")
 def test_ten_thousand_requests_in_one_write_wait_and_heartbeats_do_not(cluster: Cluster) -> None:
     cluster.configure()

@@ -293,7 +293,7 @@ def test_a_wall_clock_that_jumps_moves_nothing(cluster: Cluster) -> None:
 
 
 @pytest.mark.fault("The status script of a service hangs, and the holder is stopped", "No probe of a client is lost")
-@pytest.mark.parametrize("since", ["the start", "later"])
+@pytest.mark.parametrize("since", [pytest.param("the start", marks=pytest.mark.slow), "later"])
 def test_a_hanging_status_script_costs_no_client_anything(cluster: Cluster, since: str) -> None:
     def hang(node: Node) -> None:
         script = node.config / "resource.d" / "web"
