@@ -302,9 +302,9 @@ def read_first_block(page: Path) -> str:
     return str(re.findall(r"(?s)```yaml\n(.*?)```", page.read_text(encoding="utf-8"))[0])
 
 
-def read_elasticsearch_password(example: Example) -> str:
-    """Return the password of the user elastic, which the nodes of the example have generated."""
-    return str(json.loads(example.lab.execute(example.nodes[0], "cat", ELASTICSEARCH_SECRETS)[1])["password"])
+def read_elasticsearch_password(example: Example, node: str = "") -> str:
+    """Return the password of the user elastic, which the nodes have generated. Asks ``node``, or the first one."""
+    return str(json.loads(example.lab.execute(node or example.nodes[0], "cat", ELASTICSEARCH_SECRETS)[1])["password"])
 
 
 def format_elasticsearch_request(path: str, body: str = "") -> str:

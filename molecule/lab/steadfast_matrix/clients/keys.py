@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""500 MB of keys, and steady writes by redis-py's cluster client. Settings: ``addresses``, ``password``."""
+"""500 MB of keys, and steady writes by redis-py's cluster client.
+
+Settings: ``addresses``, ``password``, and optionally another number of ``keys``.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +36,7 @@ def main() -> None:
             socket_connect_timeout=timeout_s,
         )
 
-    _fill(connect(30))
+    _fill(connect(30), load.settings.get("keys", KEYS))
     client = connect(TIMEOUT_S)
     prefix = uuid.uuid4().hex
     acknowledged: list[str] = []
@@ -47,10 +50,10 @@ def main() -> None:
     load.run([write], lambda: len(acknowledged) - connect(30).delete(*acknowledged))
 
 
-def _fill(client: RedisCluster) -> None:
-    if client.exists(f"data:{KEYS - 1}"):
+def _fill(client: RedisCluster, keys: int) -> None:
+    if client.exists(f"data:{keys - 1}"):
         return
-    for first in range(0, KEYS, _BATCH):
+    for first in range(0, keys, _BATCH):
         with client.pipeline() as pipeline:
             for number in range(first, first + _BATCH):
                 pipeline.set(f"data:{number}", os.urandom(KEY_BYTES))

@@ -1,0 +1,157 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The cluster that all tests of a system share, and the runs on it."""
+
+from __future__ import annotations
+
+import json
+import os
+import signal
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from pathlib import Path
+
+import yaml
+from steadfast_examples import HERE, ROOT, Example
+from steadfast_verbs import has_changed
+
+from tests.harm.inventory import change_inventory
+from tests.harm.model import Change, Variables
+from tests.harm.output import Outcome, Run, Task, read_task_name
+
+RECORDS = ROOT / "build" / "harm-records"
+
+
+@dataclass(frozen=True)
+class ChangeableExample(Example):
+    """An example whose inventory also has the lab's replacements. As extra variables, no case could change them."""
+
+    def list_options(self) -> list[str]:
+        """Return none."""
+        return []
+
+    def write_inventory(self, *changes: Variables) -> None:
+        """Write the operator's files from the page, with these changes."""
+        super().write_inventory()
+        path = self.directory / "inventory.yml"
+        inventory = yaml.safe_load(path.read_text(encoding="utf-8"))
+        for replacements in (HERE / "examples").glob(f"{self.system}.yml"):
+            inventory["all"]["children"][self.system]["vars"].update(yaml.safe_load(replacements.read_bytes()))
+        for variables in changes:
+            inventory = change_inventory(inventory, self.system, variables)
+        path.write_text(yaml.safe_dump(json.loads(json.dumps(inventory)), sort_keys=False), encoding="utf-8")
+
+
+class Trial:
+    """One change on the cluster. The output of each run goes to a file of its own."""
+
+    def __init__(self, example: ChangeableExample, change: Change, test: str) -> None:
+        self.example = example
+        self.change = change
+        self._directory = RECORDS / example.system / test
+        self._directory.mkdir(parents=True, exist_ok=True)
+        for path in self._directory.iterdir():
+            path.unlink()
+
+    def apply(self, after: Task | None = None, act: Callable[[int], None] = lambda _pid: None) -> Run:
+        """Run with the changed inventory. When the task ``after`` has ended, call ``act`` with the id of the run."""
+        self.example.write_inventory(self.change.former, self.change.variables)
+        return self._run("change", "", after, act)
+
+    def apply_and_kill(self, after: Task) -> None:
+        """Kill the run with the changed inventory when a task has ended."""
+        run = self.apply(after, lambda pid: os.killpg(pid, signal.SIGKILL))
+        run.demand(run.code == -signal.SIGKILL, f"a task after {after.name!r}, number {after.count}")
+
+    def go_back(self) -> Run:
+        """Run with the former inventory."""
+        self.example.write_inventory(self.change.former)
+        return self._run("former", "")
+
+    def demand_former_state(self) -> None:
+        """Raise AssertionError unless the former inventory is in force, and no saved state is left."""
+        self.demand_no_saved_state()
+        self.example.write_inventory(self.change.former)
+        verify = self._run("verify", "_verify")
+        verify.demand(not verify.code, "verify passes")
+        again = self.go_back()
+        again.demand(not again.code and not has_changed(again.output), "the former inventory gives changed=0")
+
+    def demand_no_saved_state(self) -> None:
+        """Raise AssertionError if a node still has a saved state."""
+        path = f"/var/lib/steadfast-checkpoint/{self.example.system}"
+        nodes = [node for node in self.example.nodes if self.example.lab.execute(node, "test", "!", "-e", path)[0]]
+        assert not nodes, f"{path} is still on {', '.join(nodes)}. See {self._directory}"
+
+    @contextmanager
+    def hold(self) -> Iterator[None]:
+        """Bring about the former state, and prepare the nodes. After a failure, the next trial repairs the cluster."""
+        note = self.example.directory / "in-force.json"
+        former = json.dumps(self.change.former)
+        is_in_force = note.exists() and note.read_text(encoding="utf-8") == former
+        note.unlink(missing_ok=True)
+        self._write_files()
+        if not is_in_force:
+            self._converge()
+        try:
+            self._run_scripts(self.change.prepare)
+            yield
+        except BaseException:
+            with suppress(AssertionError):
+                self._clean_up()
+            raise
+        self._clean_up()
+        note.write_text(former, encoding="utf-8")
+
+    def _clean_up(self) -> None:
+        self._switch_on()
+        self._run_scripts(self.change.clean_up)
+
+    def _switch_on(self) -> None:
+        for node in self.example.nodes:
+            if self.example.lab.power_state(node) == "off":
+                self.example.lab.power_on(node)
+
+    def _converge(self) -> None:
+        self._switch_on()
+        if self.go_back().code:
+            self.example.build()
+            (self.example.directory / "is-built").touch()
+            self._write_files()
+            self.go_back().demand_outcome(Outcome.HARMLESS)
+
+    def _write_files(self) -> None:
+        for name, text in self.change.files.items():
+            (self.example.directory / name).write_text(text, encoding="utf-8")
+
+    def _run_scripts(self, scripts: Mapping[str, str]) -> None:
+        for target, script in scripts.items():
+            for node in self.example.groups.get(target, [target]):
+                code, output = self.example.lab.execute(node, "sh", "-ec", f"exec 2>&1\n{script}", timeout=180)
+                assert not code, f"{node}: {script} ended with {code}:\n{output[-3000:]}"
+
+    def _run(
+        self, title: str, suffix: str, after: Task | None = None, act: Callable[[int], None] = lambda _pid: None
+    ) -> Run:
+        path = self._choose_file(title)
+        options = [] if suffix else self.change.options
+        names: list[str] = []
+        with (
+            path.open("w", encoding="utf-8", buffering=1) as file,
+            self.example.start_playbook(f"steadfast.ha.{self.example.system}{suffix}", *options) as process,
+        ):
+            try:
+                for line in process.stdout or ():
+                    file.write(line)
+                    if name := read_task_name(line):
+                        if after and names[-1:] == [after.name] and names.count(after.name) == after.count:
+                            act(process.pid)
+                        names.append(name)
+            except BaseException:
+                os.killpg(process.pid, signal.SIGKILL)
+                raise
+        return Run(process.returncode, path.read_text(encoding="utf-8"), path)
+
+    def _choose_file(self, title: str) -> Path:
+        return self._directory / f"{len(list(self._directory.iterdir())) + 1:02}-{title}.txt"
