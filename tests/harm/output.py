@@ -58,7 +58,7 @@ class Run:
         """What has become of the change."""
         if not self.code:
             return Outcome.HARMLESS
-        if "TAKEN BACK" in self.last_message and "The former state serves again" in self.last_message:
+        if re.search("(?<!NOT )TAKEN BACK.*The former state serves again", self.last_message):
             return Outcome.TAKEN_BACK
         return Outcome.FAILED if has_changed(self.output) else Outcome.REFUSED
 
