@@ -13,7 +13,7 @@ from ..module_utils.catalogue.output import format_findings, format_not_checked
 from ..module_utils.catalogue.rules.members import MEMBER_DRAINED
 from ..module_utils.pipeline.errors import ValidationError, format_list
 from ..module_utils.pipeline.planning.assessment import list_absent, verify_cluster
-from ..module_utils.pipeline.planning.baseline import HEALTHY, is_inherited
+from ..module_utils.pipeline.planning.baseline import HEALTHY, identify_finding, is_inherited
 from ..module_utils.pipeline.planning.policy import list_acceptable, list_notes, list_warnings
 from ..module_utils.pipeline.planning.vips import qualify_summary
 from ..module_utils.pipeline.refusal import Verdict
@@ -113,7 +113,14 @@ class ActionModule(StepAction):
             cluster.request.acceptance.format_advice(list_acceptable(self.system, verdict.errors)),
         ]
         findings = [finding.to_data() for finding in verdict.findings]
-        return {"verdict": "unhealthy", "msg": "\n".join(filter(None, lines)), "findings": findings}
+        message = "\n".join(filter(None, lines))
+        return {"verdict": "unhealthy", "msg": message, "findings": findings, "harms": self._list_harms(verdict)}
+
+    def _list_harms(self, verdict: Verdict) -> list[str]:
+        if "__cluster_is_watched" not in self.task_vars:
+            return []
+        before = PLAN.get(self.task_vars)["before"]["errors"]
+        return format_findings(finding for finding in verdict.errors if identify_finding(finding) not in before)
 
 
 def _has_stale_state(cluster: AnyCluster) -> bool:

@@ -10,10 +10,11 @@ from __future__ import annotations
 
 import dataclasses
 from collections.abc import Mapping, Sequence
-from functools import partial
+from functools import cached_property, partial
 
 from ..module_utils.pipeline.errors import ValidationError, format_list, group_by_message, raise_errors
 from ..module_utils.pipeline.inventory.members import check_all_present
+from ..module_utils.pipeline.operations.verbs import WATCHED_VERBS
 from ..module_utils.pipeline.plan import Plan
 from ..module_utils.pipeline.planning.assessment import decide_plan
 from ..module_utils.pipeline.planning.baseline import HEALTHY
@@ -34,6 +35,7 @@ from ..plugin_utils.steps.results import FILES, HOST, VALUES, FilesResult, PlanR
 from ..plugin_utils.steps.run_plan import RunPlan
 from ..plugin_utils.steps.settings import CONSENTS, Settings, list_pending_chores
 from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.steps.transaction import TransactionPlan, carry_over
 from ..plugin_utils.steps.verb_plan import describe_earlier_steps, print_verb_plan
 from ..plugin_utils.variables.resolve import to_builtin
 
@@ -45,6 +47,10 @@ _NOTHING_TO_DO = PlanResult(
     prepares=False,
     changes=False,
     checks=False,
+    is_watched=False,
+    watches=False,
+    checkpoint="",
+    checkpoint_step="",
     baseline=HEALTHY,
 )
 
@@ -60,6 +66,7 @@ class ActionModule(StepAction):
             **hand_over_steps([], self.hosts),
             "hosts": self.hosts,
             "is_check_mode": self.is_check_mode,
+            **carry_over(self._history.last_plan),
         }
         if error := find_lock_error(self):
             return {**result, "error": error}
@@ -68,7 +75,12 @@ class ActionModule(StepAction):
                 return {**result, "outcome": check_batch(self)}
             return {**result, **self._plan(), "_ansible_no_log": self.is_hidden}
         except ValidationError as refusal:
-            return {**result, **self._refuse(refusal)}
+            resumption = {} if self.others else self._transaction.plan_resumption()
+            return {**result, **(resumption or self._refuse(refusal))}
+
+    @cached_property
+    def _transaction(self) -> TransactionPlan:
+        return TransactionPlan(self, self._history.last_plan)
 
     def _plan(self) -> PlanResult:
         """Print the plan, and return it. Raises ValidationError."""
@@ -78,23 +90,37 @@ class ActionModule(StepAction):
         cluster = settings.apply(cluster, files)
         errors, warnings, postponed = read_validations(cluster)
         states = {host: node.state for host, node in cluster.validated.items()}
+        if self.request.verb in WATCHED_VERBS:
+            states = dict(cluster.states)
         clients = collect_clients(self, states, files) if states else None
         errors += settings.errors
-        decision = decide_plan(self.system, cluster, clients, errors, findings=settings.findings, consents=CONSENTS)
+        decision = decide_plan(
+            self.system,
+            cluster,
+            clients,
+            errors,
+            findings=settings.findings,
+            consents=CONSENTS,
+            is_return=partial(self._transaction.is_return, cluster),
+        )
         plan = decision.plan
+        if resumption := self._transaction.plan_resumption(cluster, plan):
+            return resumption
         raise_errors(check_local_files(self, plan.local_files))
         warnings = [*decision.warnings, *warnings]
         if self.request.verb:
             # A run that changes something ends with the health check, which warns of the rules.
             warnings += [] if plan.ends_with_health else decision.list_warnings()
-            return print_verb_plan(self, plan, warnings, self._secrets)
+            watched = self._transaction.describe(cluster, settings.cluster, decision, has_work=plan.changes)
+            return {**print_verb_plan(self, plan, warnings, self._secrets), **watched}
         warnings += [*settings.list_warnings(cluster), *_check_programs(cluster, plan, files)]
         if self.is_check_mode:
             warnings += [*plan.possible_refusals, *settings.describe_unchecked(postponed)]
         run = RunPlan(self, cluster, decision, settings, self._history)
         require_install_tag(self, run.install_rows)
+        watched = self._transaction.describe(cluster, settings.cluster, decision, has_work=run.has_work)
         run.print(warnings, files, self._secrets)
-        return run.describe(has_postponed_checks=bool(postponed))
+        return {**run.describe(has_postponed_checks=bool(postponed)), **watched}
 
     def _collect_results(self, files: Mapping[str, FilesResult]) -> AnyCluster:
         """Return the results of all earlier steps. Raises ValidationError with the errors of the first that has any."""
@@ -107,7 +133,7 @@ class ActionModule(StepAction):
             raise_errors(check_all_present(self.system.name, list(cluster.nodes), [], list(files)))
         cluster = cluster.add_results(
             values=values["by_host"],
-            config={host: result["config"] for host, result in files.items()},
+            config={host: result["config"] for host, result in files.items() if "config" in result},
             validation={host: result["validation"] for host, result in files.items() if "validation" in result},
         )
         return dataclasses.replace(

@@ -7,10 +7,11 @@ from __future__ import annotations
 import dataclasses
 from collections.abc import Mapping
 from functools import cached_property
-from typing import Any, ClassVar
+from typing import Any, ClassVar, Optional
 
 from ansible.errors import AnsibleError
 
+from ..module_utils.checkpoint.types import Difference
 from ..module_utils.node.addresses import list_ipv6_sources, list_other_sources
 from ..module_utils.node.host_firewall import MANAGERS
 from ..module_utils.node.params import PlayInput
@@ -25,11 +26,13 @@ from ..plugin_utils.runtime.no_log import Result
 from ..plugin_utils.runtime.node_files import read_node_file
 from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.steps import prerequisites
+from ..plugin_utils.steps.checks import NodeChecker
 from ..plugin_utils.steps.footprints import build_footprint
 from ..plugin_utils.steps.lock import find_lock_error
 from ..plugin_utils.steps.results import HostResult, NodeResult
 from ..plugin_utils.steps.state import USUAL_PARTS, read_state
 from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.steps.transaction import name_checkpoint
 from ..plugin_utils.variables.distributions import check_family, list_distribution_options
 from ..plugin_utils.variables.resolve import NODE_OPTIONS, load_options, resolve_variables, to_builtin
 
@@ -82,6 +85,8 @@ class ActionModule(StepAction):
             result["state"] = self._read_state(result)
             if result["state"].get("failed"):
                 return {**facts, **result["state"]}
+            if has_settings and (difference := self._compare_with_checkpoint(result)):
+                result["checkpoint"] = difference
         return {**facts, **result}
 
     @cached_property
@@ -166,6 +171,16 @@ class ActionModule(StepAction):
         arguments = {"system": self.system.name, "footprint": footprint, "delete_data": self.request.delete_data}
         state = self.run_module("steadfast.ha.cluster_uninstall", {**arguments, "step": "read"})
         return {**state, "footprint": footprint}
+
+    def _compare_with_checkpoint(self, checked: HostResult) -> Optional[Difference]:
+        """No module runs unless the state shows a checkpoint."""
+        name = name_checkpoint(self.system.name, checked["params"])
+        if name not in checked["state"].get("machine", {}).get("checkpoints", ()):
+            return None
+        difference: Optional[Difference] = NodeChecker(self).run("cluster_checkpoint", name=name, step="compare")[
+            "difference"
+        ]
+        return difference
 
     def _read_local_file(self, name: str) -> bytes:
         raise_errors(check_local_files(self, [name]))

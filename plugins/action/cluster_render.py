@@ -15,6 +15,7 @@ from ..module_utils.catalogue.machine import build_query
 from ..module_utils.host.systemd import UnitReport
 from ..module_utils.node.validate import CheckRequest
 from ..module_utils.pipeline.errors import ValidationError
+from ..module_utils.pipeline.operations.verbs import WATCHED_VERBS
 from ..module_utils.pipeline.refusal import list_messages
 from ..module_utils.pipeline.render.templates import mask_diff
 from ..module_utils.pipeline.rendered_files import RenderedFile, mask_secrets
@@ -34,6 +35,9 @@ from ..plugin_utils.variables.templates import Renderer
 class ActionModule(StepAction):
     def run_step(self) -> FilesResult:
         values = VALUES.get(self.task_vars).get("by_host", {})
+        is_watched_verb = self.request.verb in WATCHED_VERBS if self.host in values else False
+        if is_watched_verb and not self.needs_step("render"):
+            return {"errors": [], "secrets": [], "answers": ask_services(self, self._read_states)}
         if self.host not in values or not self.needs_step("render"):
             return {"skipped": True}
         checked = HOST.get(self.task_vars)
@@ -54,6 +58,8 @@ class ActionModule(StepAction):
         if self.needs_step("validate") and not self.is_verifying:
             result.update(self._validate(checker, host, result))
             result["validation"]["warnings"] += render.warnings
+        elif is_watched_verb:
+            result["answers"] = ask_services(self, self._read_states)
         return {**result, "_ansible_no_log": self.is_hidden}
 
     def _validate(self, checker: NodeChecker, host: Host[Any, Any, Any], rendered: FilesResult) -> FilesResult:

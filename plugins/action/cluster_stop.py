@@ -36,5 +36,8 @@ class ActionModule(ActionBase):
         batch = arguments["batch"] or task_vars["ansible_play_batch"]
         if batch and task_vars["inventory_hostname"] != batch[-1]:
             raise StopError(f"{STOPS_ON_ALL_HOSTS} {batch[-1]} has the reason.")
+        if "__cluster_is_watched" in task_vars:
+            # The way back follows, under the same lock. Its last message has the whole reason.
+            raise StopError(reason.partition(" -- ")[0])
         release_locks(arguments["batch"] or None)
         stop_with_reason(self, reason)

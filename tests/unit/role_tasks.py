@@ -35,7 +35,8 @@ _REFERENCE = re.compile(r"\b__cluster_steps\.\w+\.\w+\b(?! \| default| is (?:un|
 _READING = re.compile(
     r"ansible\.builtin\.(assert|debug|fail|meta|pause|set_fact|set_stats|setup|slurp|stat|wait_for|wait_for_connection)"
     r"|steadfast\.ha\.(\w+_info|\w+_member|node_step|keepalived_schedule"
-    r"|cluster_(client|facts|health|plan|read|render|result|scopes|state|stop|values|verdict|wait))"
+    r"|cluster_(client|facts|health|judge|plan|read|render|report|result|scopes|state|stop|values|verdict)"
+    r"|cluster_(wait|watch|way_back))"
     # The lock, and the record of what the steps are going to replace. No user asks for these, so they have no row.
     r"|steadfast\.ha\.cluster_(lock|record)"
 )
@@ -45,7 +46,9 @@ _CHOOSING_FILES = ("change", "turn", "configure")
 #: files that each change runs
 _UNLISTED_FILES = ("check_lock", "close_firewall")
 #: files that read the nodes or stop the run. They call each other, and change nothing.
-_READING_FILES = ("fail", "health", "plan", "plan_node", "retest", "check_node", "next_round")
+_READING_FILES = ("fail", "health", "plan", "plan_node", "retest", "check_node", "next_round", "watch")
+#: phases that the shared task files carry out, or that have no task
+_SHARED_PHASES = ("next_round", "unchanged", "watch")
 Variables = Mapping[str, Any]
 #: host -> the variables of its tasks
 _Hosts = Mapping[str, Variables]
@@ -68,6 +71,9 @@ class Task:
     def changes_node(self) -> bool:
         """Whether it calls a module that may change something."""
         modules = [key for key in self.keys if key.count(".") == 2 and key not in _INCLUDES]
+        # The checkpoint has no row either. Only a way back changes the node with it.
+        if self.keys.get("steadfast.ha.cluster_checkpoint", {}).get("step", "restore") != "restore":
+            return False
         return bool(modules) and not _READING.fullmatch(modules[0]) and self.keys.get("changed_when") is not False
 
     @property
@@ -118,7 +124,10 @@ def _list_chains(role: str, tasks: Sequence[Task], outer: Sequence[Task]) -> Ite
             yield chain
             yield from _list_chains(role, [*task.block, *task.rescue], chain)
         elif not any(task is earlier for earlier in outer):
-            yield from list_chains(role, file, chain)
+            # An expression chooses among the files that it names.
+            for name in re.findall(r"'([^']+\.yml)'", file) or [file]:
+                if (ROLES / role / "tasks" / name).exists():
+                    yield from list_chains(role, name, chain)
 
 
 @cache
@@ -174,8 +183,7 @@ class _Walk:
         lost = [
             step
             for step in self._steps
-            if (step.turn, step.host, step.phase.key) not in self._reached
-            and step.phase.key not in ("next_round", "unchanged")
+            if (step.turn, step.host, step.phase.key) not in self._reached and step.phase.key not in _SHARED_PHASES
         ]
         assert not lost, f"no task carries out {lost}"
         return names
@@ -248,6 +256,12 @@ def list_tasks(role: str, plan: Plan, verb: str = "") -> list[str]:
 def list_turn_tasks(role: str, plan: Plan, verb: str = "") -> list[list[str]]:
     """Return what runs in each turn, on any of its hosts."""
     return _walk_change(role, plan, verb)[1]
+
+
+def list_way_back_tasks(role: str, steps: Sequence[Step]) -> list[list[str]]:
+    """Return what way_back.yml runs outside of turns, and then what it runs in each turn."""
+    walk = _Walk(role, steps)
+    return [walk.run("way_back.yml"), *walk.turns]
 
 
 def list_install_tasks(role: str, plan: Plan) -> list[str]:

@@ -87,6 +87,19 @@ def list_endpoints(host: str, offers: Offers, declared: Declared) -> list[Endpoi
     return [endpoint for service in asked for endpoint in service.endpoints]
 
 
+def find_service(offers: Offers, endpoint: Endpoint) -> str:
+    """Return the name of the unit or resource that listens at an endpoint, or ''."""
+    names = (
+        name
+        for held in offers.values()
+        for offer in held
+        if endpoint["address"] in offer["addresses"]
+        for name, listeners in offer["listeners"].items()
+        if any(listener["port"] == endpoint["port"] for listener in listeners)
+    )
+    return next(names, "")
+
+
 def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequence[Answer]]) -> Iterator[Outcome]:
     """Yield a finding for each service that does not serve. ``answers``: node -> what it got."""
     for holder, held in offers.items():
@@ -107,7 +120,7 @@ def check_clients(offers: Offers, declared: Declared, answers: Mapping[str, Sequ
     not_held = [entry for entry in declared or () if entry["address"] not in ("", *vips)]
     for entry in not_held:
         reason = (
-            f"no node of this cluster holds the address of {_format_endpoint(entry['address'], entry['port'])}. "
+            f"no node of this cluster holds the address of {format_endpoint(entry['address'], entry['port'])}. "
             f"If it is mistyped, correct {VARIABLE}"
         )
         # One variable may serve several clusters. But at least one entry has to be for this one.
@@ -163,7 +176,7 @@ def _find_client_error(
         return next((answer for answer in given if all(answer.get(key) == endpoint.get(key) for key in keys)), None)
 
     holder = service.holder
-    place = _format_endpoint(endpoint["address"], endpoint["port"])
+    place = format_endpoint(endpoint["address"], endpoint["port"])
     inside = find_answer(holder)
     outside = find_answer(client)
     if inside is None or outside is None:
@@ -215,7 +228,7 @@ def _check_sockets(holder: str, offer: Offer) -> Iterator[Outcome]:
         )
         yield NotChecked(reason, hides_service=True)
     else:
-        places = ", ".join(f"{name} on {_format_endpoint(entry['address'], entry['port'])}" for name, entry in sockets)
+        places = ", ".join(f"{name} on {format_endpoint(entry['address'], entry['port'])}" for name, entry in sockets)
         yield Finding(
             holder,
             f"clients are not served at {vips}: the services listen only elsewhere ({places})",
@@ -224,5 +237,6 @@ def _check_sockets(holder: str, offer: Offer) -> Iterator[Outcome]:
         )
 
 
-def _format_endpoint(address: str, port: int) -> str:
+def format_endpoint(address: str, port: int) -> str:
+    """Return an address with its port, for messages."""
     return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any, Generic, Literal, NamedTuple, Optional, TypedDict, TypeVar
 
+from ..checkpoint.types import Summary
 from ..host.certificates import Expiry
 from ..host.client import Answer, Endpoint
 from ..host.listeners import Listener, Offer
@@ -187,6 +188,8 @@ class Machine(TypedDict):
     unsafe_services: dict[str, list[str]]
     #: if a member has ``services``: the TCP sockets that wait for clients
     sockets: list[Listener]
+    #: the former states that runs have saved, by their names
+    checkpoints: dict[str, Summary]
 
 
 @dataclass(frozen=True)

@@ -13,6 +13,7 @@ from collections.abc import Collection, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, TypedDict
 
+from ..checkpoint.store import read_summaries
 from ..host import systemd
 from ..host.certificates import Expiry, read_expiry
 from ..host.cloud_init import rewrites_hosts_file
@@ -124,6 +125,7 @@ def read_machine(node: Inspector, members: Sequence[MemberQuery], *, has_slow_pa
         "restart_errors": find_restart_errors(run, testable) if has_slow_part else {},
         "unsafe_services": read_unsafe_services(run, services) if has_slow_part else {},
         "sockets": [listener for listener in node.listeners if services and listener["protocol"] == "tcp"],
+        "checkpoints": read_summaries(),
         "clock": [node.started_at, time.time()],
     }
 

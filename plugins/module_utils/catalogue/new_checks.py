@@ -19,6 +19,7 @@ NEW_CHECK_FAILS = Gate(
     "new-check-fails",
     "A new health check that can end a service fails, or cannot be tried",
     "The service is killed, or the VIP may be on no node",
+    is_for_availability=True,
 )
 
 

@@ -67,6 +67,9 @@ class Gate:
     #: consent if data is lost or a service ends; new if the test may be wrong; always if there is no way around it
     refusal: Refusal = "consent"
     advises: Sequence[ValueAdvice] = ()
+    #: Whether it only protects against an outage, and not against lost data or two holders. Then it only warns if no
+    #: client is served anyway, or if the run returns to the last good state.
+    is_for_availability: bool = False
 
     def refuse(self, host: str, text: str, remedy: str, *, subject: str = "", location: str = "") -> Finding:
         """Return the finding for ``Plan.findings``. ``remedy`` is the way that needs no ``ha_accept``."""

@@ -4,8 +4,9 @@
 
 from __future__ import annotations
 
+import shlex
 import time
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import TypeVar
 
 from ..parsing.text import decode_text
@@ -18,6 +19,8 @@ Run = Callable[[Sequence[str]], "tuple[int, str, str]"]
 ENV = ("env", f"PATH={PATH}", "LC_ALL=C")
 #: The message of a module that was run without root.
 NEEDS_ROOT = "This needs root on the node: write 'become: true' into the play, or add --become to the command"
+#: The first word of a command whose exit code does not count.
+MAY_FAIL = "-"
 _ResultT = TypeVar("_ResultT")
 
 
@@ -31,6 +34,15 @@ def run_checked(run: Run, command: Sequence[str]) -> str:
     if code:
         raise HostError(f"'{' '.join(command)}' failed with exit code {code}: {(error_output or output).strip()}")
     return output
+
+
+def run_commands(run: Run, commands: Iterable[Sequence[str]]) -> None:
+    """Run commands in their order. Raises HostError, unless the command begins with ``MAY_FAIL``."""
+    for command in commands:
+        may_fail = command[0] == MAY_FAIL
+        code, output, error_output = run(command[1:] if may_fail else command)
+        if code and not may_fail:
+            raise HostError(f"'{shlex.join(command)}' failed: {(error_output or output).strip()}")
 
 
 def poll(

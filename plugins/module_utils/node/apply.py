@@ -6,17 +6,15 @@ from __future__ import annotations
 
 import errno
 import os
-import shlex
 import shutil
 import stat
 import tempfile
-from collections.abc import Iterable
 from pathlib import Path
 
-from ..host.process import HostError, Run
+from ..host.process import Run, run_commands
 from ..parsing.text import decode_text, encode_text
-from .layout import MAY_FAIL, RECORD
-from .state_types import Command, PlannedChange, RecordEntry
+from .layout import RECORD
+from .state_types import PlannedChange, RecordEntry
 from .stored import format_record, parse_record
 
 #: Bytes that are not UTF-8 travel as private characters, so that the operator's comments come back as they were.
@@ -31,6 +29,11 @@ def read_file(path: str) -> str:
     return decode_text(Path(path).read_bytes()).translate(_TO_PRIVATE)
 
 
+def encode_file(text: str) -> bytes:
+    """Return the bytes that ``write_file`` writes."""
+    return encode_text(text.translate(_FROM_PRIVATE))
+
+
 def choose_mode(path: str) -> int:
     """Return the permissions that a file has, or that a new one gets."""
     if os.path.exists(path):
@@ -41,7 +44,7 @@ def choose_mode(path: str) -> int:
 def write_file(path: str, text: str) -> None:
     """Replace a file of the operator, and keep its permissions and its SELinux label. An empty text removes it."""
     target = Path(path).resolve()
-    content = encode_text(text.translate(_FROM_PRIVATE))
+    content = encode_file(text)
     if not text:
         target.unlink(missing_ok=True)
         return
@@ -60,15 +63,6 @@ def write_file(path: str, text: str) -> None:
             if error.errno != errno.EBUSY:
                 raise
             target.write_bytes(content)  # It is a mount point, as /etc/hosts is in containers.
-
-
-def run_commands(run: Run, commands: Iterable[Command]) -> None:
-    """Run commands in their order. Raises HostError."""
-    for command in commands:
-        may_fail = command[0] == MAY_FAIL
-        code, output, error_output = run(command[1:] if may_fail else command)
-        if code and not may_fail:
-            raise HostError(f"'{shlex.join(command)}' failed: {(error_output or output).strip()}")
 
 
 def read_record() -> dict[str, RecordEntry]:

@@ -10,10 +10,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Union
+from typing import Any, Optional, Union
 
 from ..catalogue.finding import Finding
-from .state_types import Command, Guard, Link
+from .state_types import Command, Guard, Link, Undo
 from .types import Before, State, Wanted
 
 
@@ -39,6 +39,8 @@ class Change:
     risks: Sequence[Finding] = ()
     #: only for a network change; see rollback.py
     guard: Guard = field(default_factory=Guard)
+    #: For the way back of a system. Without it, only a change without commands and packages is taken back.
+    undo: Optional[Undo] = None
 
 
 @dataclass(frozen=True)

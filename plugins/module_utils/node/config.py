@@ -16,7 +16,7 @@ from . import layout
 from .change import Change
 from .prerequisites import clock, disks, members, networks
 from .prerequisites.table import PREREQUISITES, UNRECORDED, compute_change, list_recorded
-from .state_types import Guard, PlannedChange
+from .state_types import Guard, PlannedChange, Undo
 from .types import Config, NodeHost, State
 
 _SECRET_KEYWORDS = (r"[\w-]*(?:psk|password|passphrase|-key\d?)",)
@@ -76,7 +76,9 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
         now, last = (members.plan_firewall(wanted["firewall"], state, is_last) for is_last in (False, True))
         if now.files != last.files:
             files = {layout.OPENINGS: last.files[layout.OPENINGS]}
-            changes["last"] = dataclasses.replace(last, files=files, reasons=["an address has left the cluster"])
+            undo: Undo = {**(last.undo or {}), "files": {layout.OPENINGS: now.files[layout.OPENINGS]}}
+            reasons = ["an address has left the cluster"]
+            changes["last"] = dataclasses.replace(last, files=files, reasons=reasons, undo=undo)
             if last.files[layout.OPENINGS].count('"guard":') > now.files[layout.OPENINGS].count('"guard":'):
                 action = "close the ports of the members to other local users, at the end"
                 changes["last"] = dataclasses.replace(changes["last"], action=action, reasons=["they have no login"])
@@ -111,4 +113,5 @@ def _to_planned(name: str, change: Change, host: NodeHost) -> PlannedChange:
         "wanted": None if name in UNRECORDED else host.values["wanted"].get(name, {}),
         "is_early": change.is_early,
         "guard": change.guard,
+        "undo": change.undo if change.undo or change.first or change.commands or change.packages else Undo(),
     }

@@ -5,8 +5,6 @@
 from __future__ import annotations
 
 RECORD = "/etc/steadfast/node.json"
-#: The first word of a command that may fail, as in a unit of systemd.
-MAY_FAIL = "-"
 DAEMON_RELOAD = ["systemctl", "daemon-reload"]
 
 HOSTNAME = "/etc/hostname"

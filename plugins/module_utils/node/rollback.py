@@ -19,10 +19,10 @@ from collections.abc import Mapping, Sequence
 from ..host.deletion import remove_tree
 from ..host.files import read_text
 from ..host.network import resolve_neighbours
-from ..host.process import HostError, Run, poll
+from ..host.process import MAY_FAIL, HostError, Run, poll, run_commands
 from . import apply
 from .blocks import format_own_file
-from .layout import DAEMON_RELOAD, MAY_FAIL
+from .layout import DAEMON_RELOAD
 from .state import GUARD_DIR, read_links
 from .state_types import Command, Guard, Link, Network, PlannedChange
 
@@ -70,7 +70,7 @@ def start_change(run: Run, change: PlannedChange) -> None:
     apply.write_file(_SERVICE, format_own_file(service))
     arm = [["systemctl", verb, f"{ROLLBACK_UNIT}.timer"] for verb in ("enable", "restart")]
     begin = ["systemd-run", "--collect", f"--unit={CHANGE_UNIT}", "--property=KillMode=process"]
-    apply.run_commands(run, [DAEMON_RELOAD, *arm, [*begin, "/bin/sh", "-c", f"sleep 1; . {GUARD_DIR}/change"]])
+    run_commands(run, [DAEMON_RELOAD, *arm, [*begin, "/bin/sh", "-c", f"sleep 1; . {GUARD_DIR}/change"]])
 
 
 def _stage_files(kind: str, files: Mapping[str, str]) -> list[Command]:
@@ -148,7 +148,7 @@ def keep_change(run: Run, change: PlannedChange) -> list[str]:
     except FileNotFoundError:
         return [TOO_LATE]
     apply.record_finish(change)
-    apply.run_commands(run, _DISARM)
+    run_commands(run, _DISARM)
     return []
 
 

@@ -357,6 +357,18 @@ class Guard(TypedDict, total=False):
     seconds: int
 
 
+class Undo(TypedDict, total=False):
+    """What takes a setting back, beside its former files."""
+
+    #: before the former files are back, and after that
+    first: list[Command]
+    commands: list[Command]
+    #: those that the change sets
+    kernel_settings: dict[str, str]
+    #: only for the last change of the firewall: the files that it replaces
+    files: dict[str, str]
+
+
 class PlannedChange(TypedDict):
     """One change on one node: the argument of the module node_apply."""
 
@@ -373,3 +385,5 @@ class PlannedChange(TypedDict):
     wanted: Any
     is_early: bool
     guard: Guard
+    #: None if a way back leaves it
+    undo: Optional[Undo]

@@ -120,4 +120,5 @@ def _to_planned(name: str, change: Change, wanted: Optional[object]) -> PlannedC
         "wanted": wanted,
         "is_early": False,
         "guard": {},
+        "undo": None,
     }

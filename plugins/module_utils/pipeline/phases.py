@@ -4,7 +4,8 @@
 
 from __future__ import annotations
 
-from typing import Literal, TypedDict
+from collections.abc import Mapping
+from typing import Literal, Optional, TypedDict
 
 from .plan import BasePhase
 
@@ -20,6 +21,12 @@ class SharedPhase(BasePhase):
     LOAD = "load"
     #: wait_healthy.yml. Its step has no row.
     WAIT = "wait"
+    #: observe.yml. It judges the steps before it: see ``plan_watch``.
+    WATCH = "watch"
+    #: restore.yml, on a way back
+    RESTORE = "restore"
+    #: go_back.yml: the watch after a way back
+    RECHECK = "recheck"
     #: It has no task: its row says what stays as it is.
     UNCHANGED = "unchanged"
     #: remove_secrets.yml
@@ -63,6 +70,21 @@ class Wait(TypedDict):
 
     #: more arguments for SYSTEM_info
     expected: object
+
+
+class Watch(TypedDict):
+    """The arguments of a step that judges another one. All hosts watch, also those without such a step."""
+
+    #: for messages
+    step: str
+    #: how long the changed checks and timers need to fail
+    seconds: int
+    #: how long clients may go without an answer, as in a planned hand-over
+    patience_s: int
+    #: how long the node may need to become healthy. 0 means ``SYSTEM_settle_timeout``.
+    settle_s: int
+    #: More arguments for SYSTEM_info. None if this node need not be healthy yet.
+    expected: Optional[Mapping[str, object]]
 
 
 class RemoveSecrets(TypedDict, total=False):

@@ -70,11 +70,14 @@ class Step:
     #: For the task; never printed. A TypedDict that stands beside the phases.
     arguments: Arguments = field(default_factory=dict)
     turn: Optional[Turn] = None
+    #: whether no way back can undo it. Its row says so.
+    is_final: bool = False
 
     @property
     def row(self) -> Row:
         """Its words."""
-        return Row(self.subject or self.host, self.action, self.reason, self.clients)
+        action = f"{self.action} (cannot be undone)" if self.is_final and self.action else self.action
+        return Row(self.subject or self.host, action, self.reason, self.clients)
 
 
 @dataclass(frozen=True)
@@ -100,6 +103,9 @@ class Plan:
     ends_with_health: bool = True
     #: host -> more arguments for SYSTEM_info in that health check
     expected: Mapping[str, Arguments] = field(default_factory=dict)
+    #: What may end without harm, beside the subjects of the gate service-ends, because the inventory has removed it
+    #: or the operator has agreed. Each is a service, an address, ``ADDRESS:PORT`` or ``:PORT``.
+    ending: Sequence[str] = ()
 
     #: Only for a verb: what the operator has to agree to. Without ``ha_confirm`` the run prints the plan, and stops.
     consent: str = ""
@@ -150,6 +156,8 @@ class TurnData(TypedDict):
     name: str
     #: only the hosts that take part
     steps: dict[str, HostSteps]
+    #: whether it ends with a watch
+    is_watched: bool
 
 
 class StepData(TypedDict, total=False):
@@ -169,7 +177,8 @@ def describe_steps(steps: Sequence[Step], hosts: Iterable[str]) -> StepData:
     turns: dict[Turn, TurnData] = {}
     for step in steps:
         if step.turn:
-            turn = turns.setdefault(step.turn, TurnData(name=step.turn.name, steps={}))
+            turn = turns.setdefault(step.turn, TurnData(name=step.turn.name, steps={}, is_watched=False))
+            turn["is_watched"] |= step.phase.key == "watch"
             own_steps = turn["steps"].setdefault(step.host, {})
         else:
             own_steps = outside[step.host]

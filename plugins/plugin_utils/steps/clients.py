@@ -44,6 +44,11 @@ def ask_services(action: StepAction, read_states: ReadStates) -> list[Answer]:
     # The first host asks for the members that are not in the batch.
     hosts = [action.host, *action.others] if action.host == action.hosts[0] else [action.host]
     endpoints = [endpoint for host in hosts for endpoint in _list_endpoints(action, read_states, host)]
+    return ask_endpoints(action, endpoints)
+
+
+def ask_endpoints(action: StepAction, endpoints: Sequence[Endpoint]) -> list[Answer]:
+    """Return what this host gets there. No module runs for an empty list."""
     if not endpoints:
         return []
     result = action.run_module("steadfast.ha.cluster_client", {"endpoints": endpoints})

@@ -10,6 +10,7 @@ from typing import Any, Generic, Literal, Optional, TypedDict, TypeVar, cast
 
 from ...module_utils.catalogue.facts import Machine
 from ...module_utils.catalogue.finding import FindingData
+from ...module_utils.checkpoint.types import Change, Difference, Scope
 from ...module_utils.host.availability import PackageRequest
 from ...module_utils.host.client import Answer
 from ...module_utils.node import types as node_types
@@ -18,6 +19,9 @@ from ...module_utils.pipeline.operations.verbs import VerbResult
 from ...module_utils.pipeline.plan import HostSteps, Step, TurnData, describe_steps
 from ...module_utils.pipeline.planning.baseline import Baseline
 from ...module_utils.pipeline.rendered_files import RenderedFile
+from ...module_utils.pipeline.transaction.harm import Progress, Sight, Verdict
+from ...module_utils.pipeline.transaction.observation import Observation
+from ...module_utils.pipeline.transaction.report import Failure
 from ...module_utils.pipeline.types import Arguments, CommonState, CommonValidation, Variables
 from ..runtime.ansible_internals import get_raw_variables
 from ..variables.resolve import to_builtin
@@ -115,6 +119,8 @@ class HostResult(TaskResult, total=False):
     state: Any
     #: only in a run that makes settings or does chores
     node: NodeResult
+    #: only in a main run, if an earlier one has left a checkpoint
+    checkpoint: Difference
 
 
 class ValuesResult(TaskResult, total=False):
@@ -148,6 +154,15 @@ class FilesResult(TaskResult, total=False):
     #: what the node gets as a client. So a run with nothing to do needs no further task to see that it is served.
     answers: list[Answer]
     node: NodeFiles
+
+
+class TransactionData(TypedDict):
+    """What the nodes store of a change."""
+
+    change: Change
+    scopes: dict[str, Scope]
+    #: whether an earlier run has begun its way back
+    is_undoing: bool
 
 
 class PlanResult(TaskResult, total=False):
@@ -193,6 +208,20 @@ class PlanResult(TaskResult, total=False):
     done_after: dict[str, list[str]]
     #: the headline of a failure before the first daemon is changed
     changes_so_far: str
+    #: whether the change is taken back if it fails
+    is_watched: bool
+    #: whether a watch comes after all steps
+    watches: bool
+    #: what serves at the start of this run, and what did before the change, which an earlier run may have begun
+    start: Observation
+    before: Observation
+    #: its name, or ''
+    checkpoint: str
+    #: what the nodes do with it first
+    checkpoint_step: Literal["", "save", "drop", "resume"]
+    transaction: TransactionData
+    #: only in the plan of a way back
+    failure: Failure
     #: only for a verb: the rows and the warnings of all its rounds
     all_steps: list[dict[str, str]]
     notes: list[str]
@@ -210,6 +239,36 @@ class ClientResult(TaskResult, total=False):
     answers: list[Answer]
 
 
+class WatchResult(TaskResult, total=False):
+    """One round of a watch, on each host."""
+
+    began: float
+    sight: Sight
+    state: Any
+    #: in place of the state: why the node cannot be read
+    unreadable: str
+
+
+class JudgeResult(TaskResult, total=False):
+    """The same round, once. See ``Judgement``. ``msg`` is the reason if the run has to stop, and else ''."""
+
+    verdict: Verdict
+    progress: Progress
+    reasons: list[str]
+    has_outage: bool
+    #: the watched step, and its hosts
+    step: str
+    hosts: list[str]
+    #: whether it is one look after a task has failed
+    is_afterthought: bool
+
+
+class CheckpointResult(TaskResult, total=False):
+    """What the module cluster_checkpoint returns."""
+
+    difference: Optional[Difference]
+
+
 class HealthResult(TaskResult, total=False):
     """The health check, once."""
 
@@ -222,6 +281,8 @@ class HealthResult(TaskResult, total=False):
     #: advice, and what was not checked
     notes: list[str]
     findings: list[FindingData]
+    #: in a transaction: the errors that the cluster did not have before
+    harms: list[str]
 
 
 class ClusterVerdict(TypedDict):
@@ -285,5 +346,8 @@ FAILURE = "__cluster_failure"
 STATE = Registered[CommonState]("__cluster_state")
 NODE_STATE = Registered[node_types.State]("__cluster_node_state")
 CLIENT = Registered[ClientResult]("__cluster_client")
+WATCH = Registered[WatchResult]("__cluster_watch")
+JUDGE = Registered[JudgeResult]("__cluster_judge")
+DIFFERENCE = Registered[CheckpointResult]("__cluster_difference")
 HEALTH = Registered[HealthResult]("__cluster_health")
 END = Registered[EndResult]("__cluster_result")

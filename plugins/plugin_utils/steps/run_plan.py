@@ -42,12 +42,12 @@ class RunPlan:
         self.install_rows = [*plan.install_rows, *settings.plan.install_rows]
         self._prepares = bool(settings.first_rows or settings.plan.ends_with_health)
         self._changes = bool(plan.changes or settings.last_rows)
-        self._has_work = bool(self.install_rows or self._prepares or self._changes)
+        self.has_work = bool(self.install_rows or self._prepares or self._changes)
 
     def print(self, warnings: Sequence[str], files: Mapping[str, FilesResult], secrets: Sequence[str]) -> None:
         """Print warnings, diffs, the health before the run, and the table of steps."""
         plan = self._decision.plan
-        if not (self._has_work or self._settings.chores):
+        if not (self.has_work or self._settings.chores):
             # Verify and the check-up say what they cannot check of the running cluster.
             warnings = [warning for warning in warnings if "not checked" not in warning]
         for warning in (*warnings, *self._decision.list_warnings(), *plan.warnings):
@@ -81,7 +81,7 @@ class RunPlan:
             return paragraphs
         if not self._decision.plan.report:
             paragraphs += [f"{host} is new." for host in self._decision.new_hosts]
-        if self._decision.health.errors and self._has_work:
+        if self._decision.health.errors and self.has_work:
             headline = f"Before this run, the {self._action.system.name} cluster is not healthy."
             paragraphs.append(format_list(headline, format_findings(self._decision.health.errors)))
         return paragraphs
@@ -96,7 +96,7 @@ class RunPlan:
         action = self._action
         plan = self._decision.plan
         is_unhealthy = bool(self._decision.health.errors)
-        is_busy = self._has_work or bool(self._history.last_plan)
+        is_busy = self.has_work or bool(self._history.last_plan)
         if is_unhealthy and not (is_busy or action.is_own_playbook):
             print_warning(f"{action.title}: {INHERITED_OUTAGE}")
         is_configuring = "config" in action.tags
@@ -109,7 +109,7 @@ class RunPlan:
         if action.is_check_mode:
             nodes = [*self._cluster.validated.values(), *self._settings.cluster.validated.values()]
             is_pending = any(node.validation["is_pending"] for node in nodes)
-            would_change = self._has_work or is_pending or self._settings.chores
+            would_change = self.has_work or is_pending or self._settings.chores
             return {**result, "has_steps": is_pending, "checks": is_configuring and must_fail and not would_change}
         parts = {
             "packages": list_rows(plan.package_steps),
@@ -121,7 +121,7 @@ class RunPlan:
         if not is_configuring:
             steps = [*plan.install_steps, *self._settings.plan.install_steps]
         footprints = list_footprints(action, self._cluster) if is_busy else {}
-        has_steps = bool(self.install_rows) or (is_configuring and self._has_work)
+        has_steps = bool(self.install_rows) or (is_configuring and self.has_work)
         return {
             **result,
             **self._history.add_plan([*self.install_rows, *self._list_config_rows()], parts),
@@ -151,7 +151,7 @@ class RunPlan:
         health = self._decision.health
         if self._action.is_check_mode and (self.install_rows or self._list_config_rows() or self._settings.chores):
             return CHECK_MODE_OUTCOME
-        if self._has_work or self._history.last_plan:
+        if self.has_work or self._history.last_plan:
             return "The plan was carried out." if "config" in self._action.tags else "The tag config was left out."
         if health.errors:
             return format_list("Nothing to change, but the cluster is not healthy.", format_findings(health.errors))

@@ -25,6 +25,11 @@ argument_specs:
         description: >-
           For heartbeat, keepalived and Pacemaker, a list of what has to answer at the VIPs. An entry is a port, C(ADDRESS:PORT) or a URL.
           Without it, the ports on which the services listen. V([]) asks nothing.
+      ha_keep_failed_change:
+        type: bool
+        description: >-
+          V(true) does not take a failed change back. In your own play, the role then warns and the play goes on, so that later roles can
+          complete the change. See C(docs/systems/take-back.md).
       ha_no_log:
         type: bool
         description: V(false) shows the results of tasks that may have secrets. Use it only to find a fault.

@@ -22,4 +22,14 @@
     system: "{{ __cluster_stage.system }}"
     footprint: "{{ __cluster_plan.footprints[inventory_hostname] }}"
   any_errors_fatal: true
-  when: not __cluster_plan.is_check_mode
+  when: __cluster_plan.has_steps and not __cluster_plan.is_check_mode
+
+- name: Save the former state, or remove that of a change that is over
+  steadfast.ha.cluster_checkpoint:
+    step: "{{ __cluster_plan.checkpoint_step }}"
+  any_errors_fatal: true
+  when: __cluster_plan.checkpoint_step | default('') in ['save', 'drop']
+
+- name: Judge the change that an earlier run has not finished
+  ansible.builtin.include_tasks: ../../cluster/tasks/resume.yml
+  when: __cluster_plan.checkpoint_step | default('') == 'resume'

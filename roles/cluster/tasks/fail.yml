@@ -10,6 +10,8 @@
 # A failed host runs no handlers, and the next run would not notify them again. One of them may be the repair.
 - name: Run the handlers that earlier roles have notified
   ansible.builtin.meta: flush_handlers
+  # In a transaction, the way back comes first.
+  when: __cluster_is_watched is undefined
 
 # Before the stop, since the hosts that it has ended leave the batch.
 - name: Record which hosts stop
@@ -22,7 +24,7 @@
     msg: "{{ __cluster_stop_reason }}"
     batch: "{{ __cluster_stop_batch }}"
   any_errors_fatal: false
-  when: __cluster_stage is defined and not __cluster_stage.is_fatal
+  when: __cluster_stage is defined and (__cluster_is_watched is defined or not __cluster_stage.is_fatal)
 
 - name: Stop with an error
   steadfast.ha.cluster_stop: *stop

@@ -31,4 +31,4 @@
 
 - name: Stop at a refusal, or begin the change
   ansible.builtin.include_tasks: ../../cluster/tasks/begin.yml
-  when: __cluster_plan.error | length > 0 or __cluster_plan.has_steps
+  when: __cluster_plan.error | length > 0 or __cluster_plan.has_steps or __cluster_plan.checkpoint_step | length > 0

@@ -20,6 +20,12 @@
     - name: Set names, firewall, clock, kernel, watchdog and SELinux, as far as the plan names them
       ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/configure_node.yml"
 
+    - name: Watch what the settings have done
+      ansible.builtin.include_tasks: ../../cluster/tasks/watch.yml
+      vars:
+        cluster_watched: watch_settings
+      when: __cluster_plan.is_watched
+
     - name: Check that these settings are in force
       ansible.builtin.include_tasks: ../../cluster/tasks/check_node.yml
       when: __cluster_plan.checks_node

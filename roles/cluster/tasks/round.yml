@@ -16,6 +16,10 @@
       ansible.builtin.include_tasks: ../../cluster/tasks/uninstall.yml
       when: "'uninstall' in __cluster_steps"
 
+    - name: Watch what the last steps have done
+      ansible.builtin.include_tasks: ../../cluster/tasks/watch.yml
+      when: __cluster_plan.watches
+
     - name: Check that clients are served
       ansible.builtin.include_tasks: ../../cluster/tasks/health.yml
       when: __cluster_plan.checks

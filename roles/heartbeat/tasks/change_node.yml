@@ -18,6 +18,3 @@
     config:
       argv: ["{{ __heartbeat_config.python }}", "{{ __heartbeat_config.zipapp_path }}", cleanup]
   when: "'clear_failures' in __cluster_steps"
-
-- name: Wait until the node is healthy, unless it was stopped by hand
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"

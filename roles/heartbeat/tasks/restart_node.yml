@@ -10,6 +10,3 @@
     name: "{{ __cluster_steps.restart.service_name }}"
     state: restarted
   when: "'restart' in __cluster_steps"
-
-- name: In the next turn, wait until all nodes are healthy
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"

@@ -5,9 +5,6 @@
 - name: Check the lock
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
-- name: Begin the trial of new checks
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/begin_trial.yml"
-
 # In the plan: reload, all at once.
 - name: Reload on all nodes at the same moment
   ansible.builtin.include_tasks: synchronized_reload.yml
@@ -18,6 +15,3 @@
 
 - name: Let keepalived load the new configuration
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"
-
-- name: Try the new checks
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/try_checks.yml"

@@ -7,6 +7,3 @@
     name: "{{ __keepalived_config.service_name }}"
     state: restarted
   when: "'restart' in __cluster_steps"
-
-- name: Wait until the node is healthy
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"

@@ -37,6 +37,7 @@ LAYERS = (
     "programs",
     "daemon",
     "host",
+    "checkpoint",
     "catalogue",
     "drill",
     "uninstall",

@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import Any
 
 from ...host.certificates import WARNING_DAYS
+from ..checkpoints import find_unfinished
 from ..differences import find_differences, list_equal
 from ..facts import AnyFacts
 from ..finding import Finding, NotChecked, Outcome, Value
@@ -262,6 +263,30 @@ _CLONED_MACHINE: Rule[Any, Any] = Rule(
 )
 
 
+def _check_changes(facts: AnyFacts) -> Iterator[Finding]:
+    """The last check of a run comes while its checkpoint is still there."""
+    checkpoints = {host: machine.get("checkpoints", {}) for host, machine in facts.machines.items()}
+    names = {name for own in checkpoints.values() for name in own if f"{name}-".startswith(f"{facts.system}-")}
+    for name in sorted(() if facts.is_end_of_run else names):
+        summaries = {host: own[name] for host, own in checkpoints.items() if name in own and host in facts.hosts}
+        if host := find_unfinished(summaries, facts.hosts):
+            yield Finding("", f"the change of {summaries[host]['since']} is unfinished")
+
+
+UNFINISHED_CHANGE: Rule[Any, Any] = Rule(
+    "unfinished-change",
+    "high",
+    "failover",
+    needs=["runtime", "machine"],
+    check=_check_changes,
+    title="A run has ended before the last check of its change",
+    consequence="The members may differ, and the change may do harm",
+    remedy="If no run is at work, run the playbook of the system. It finishes the change, or takes it back",
+    source="the checkpoints in /var/lib/steadfast-checkpoint",
+    refusal="never",
+)
+
+
 RULES: Sequence[Rule[Any, Any]] = (
     ONE_MACHINE,
     SIMULTANEOUS_UPDATES,
@@ -269,6 +294,7 @@ RULES: Sequence[Rule[Any, Any]] = (
     _CLOCKS_DIFFER,
     _FIREWALL_CLOSED,
     _CERTIFICATE_EXPIRES,
+    UNFINISHED_CHANGE,
     _MTUS_DIFFER,
     _CLONED_MACHINE,
 )

@@ -6,9 +6,10 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping
 
+from ...host.process import MAY_FAIL
 from ..blocks import DISABLED, append_block, remove_block
 from ..change import Change, Observation, check_running, get_before, list_packages
-from ..layout import CHRONY, MAY_FAIL, OTHER_DAEMONS
+from ..layout import CHRONY, OTHER_DAEMONS
 from ..state import find_daemon
 from ..state_types import Command
 from ..types import State, TimeWanted
@@ -47,6 +48,7 @@ def plan_time(wanted: TimeWanted, state: State) -> Change:
         files=files,
         commands=[*stop, ["systemctl", "enable", unit], ["systemctl", verb, unit]],
         before=before,
+        undo={"commands": [["systemctl", "try-restart", unit]]} if unit in state["active"] else None,
     )
 
 

@@ -7,11 +7,12 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 
 from ...catalogue.finding import Finding
+from ...host.process import MAY_FAIL
 from ...pipeline.errors import ValidationError, suggest
 from ..blocks import DISABLED, append_block, format_own_file, remove_block
 from ..change import Change, Observation, check_running, get_before, get_recorded, list_packages
 from ..gates import REMOVES_DISK
-from ..layout import INITIATOR, MAY_FAIL, MULTIPATH, MULTIPATHD, NAMES, RULES
+from ..layout import INITIATOR, MULTIPATH, MULTIPATHD, NAMES, RULES
 from ..state_types import Command
 from ..types import DisksWanted, IscsiWanted, Params, State
 

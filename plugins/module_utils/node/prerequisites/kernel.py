@@ -6,10 +6,11 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ...host.process import MAY_FAIL
 from ...pipeline.errors import ValidationError
 from ..blocks import format_own_file
 from ..change import Change, check_running, get_before
-from ..layout import DAEMON_RELOAD, FORMER_SYSCTL, MAY_FAIL, SYSCTL, WATCHDOG, WATCHDOG_BLOCKLIST, WATCHDOG_UNIT
+from ..layout import DAEMON_RELOAD, FORMER_SYSCTL, SYSCTL, WATCHDOG, WATCHDOG_BLOCKLIST, WATCHDOG_UNIT
 from ..types import State, WatchdogWanted
 
 
@@ -30,6 +31,7 @@ def plan_sysctl(wanted: Mapping[str, str], state: State) -> Change:
         files={FORMER_SYSCTL: text} if keeps_former_file else {SYSCTL: text, FORMER_SYSCTL: ""},
         commands=[["sysctl", "--write", f"{name}={value}"] for name, value in differing.items()],
         before={name: before[name] for name in wanted},
+        undo={"kernel_settings": differing},
     )
 
 

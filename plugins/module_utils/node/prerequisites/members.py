@@ -9,6 +9,7 @@ from collections.abc import Mapping, Sequence
 
 from ...catalogue.finding import Finding
 from ...host.packet_filter import is_in_ranges
+from ...host.process import MAY_FAIL
 from ...pipeline.errors import ValidationError, shorten_reasons
 from ..blocks import append_block, remove_block
 from ..change import Change, check_running, get_before, list_packages
@@ -28,10 +29,9 @@ from ..layout import (
     HOSTS,
     KEY,
     KNOWN_HOSTS,
-    MAY_FAIL,
     OPENINGS,
 )
-from ..state_types import FirewallWanted, OpeningsFile, PortGuard, ResolvedOpening
+from ..state_types import FirewallWanted, OpeningsFile, PortGuard, ResolvedOpening, Undo
 from ..stored import format_openings, parse_openings
 from ..types import HostnameWanted, HostsWanted, Params, SshWanted, State
 from . import hosts, openings, trust
@@ -129,11 +129,22 @@ def plan_firewall(wanted: FirewallWanted, state: State, is_last: bool = False) -
         clients="; ".join(effects) or "nothing",
         files={**wanted["files"], OPENINGS: format_openings(content)},
         risks=risks,
+        undo=_plan_firewall_undo(state),
     )
     if needs_unit(content):
         commands = [DAEMON_RELOAD, ["systemctl", "enable", FIREWALL_UNIT], ["systemctl", "restart", FIREWALL_UNIT]]
         return dataclasses.replace(change, packages=list_packages(state, "nft"), commands=commands)
     return apply_without_unit(change, state)
+
+
+def _plan_firewall_undo(state: State) -> Undo:
+    """Return what loads the present openings again. Where they stay, the ports are not open to all in between."""
+    disable = [MAY_FAIL, "systemctl", "disable", "--now", FIREWALL_UNIT]
+    if FIREWALL_TOOL not in state["files"]:
+        return Undo(first=[disable, [MAY_FAIL, *FIREWALL_COMMAND, "remove"]], commands=[DAEMON_RELOAD])
+    if FIREWALL_UNIT_PATH in state["files"]:
+        return Undo(commands=[["systemctl", verb, FIREWALL_UNIT] for verb in ("enable", "restart")])
+    return Undo(first=[disable], commands=[[*FIREWALL_COMMAND, "apply"]])
 
 
 def needs_unit(content: OpeningsFile) -> bool:
@@ -276,7 +287,13 @@ def _remove_firewall(state: State) -> Change:
     risks = [] if read_openings(state).get("is_closing_only") else _check_removal(state)
     files = dict.fromkeys(FIREWALL_FILES, "")
     return Change(
-        "remove the firewall openings", clients=clients, first=first, files=files, commands=[DAEMON_RELOAD], risks=risks
+        "remove the firewall openings",
+        clients=clients,
+        first=first,
+        files=files,
+        commands=[DAEMON_RELOAD],
+        risks=risks,
+        undo=_plan_firewall_undo(state),
     )
 
 

@@ -9,11 +9,11 @@ import itertools
 from collections.abc import Mapping, Sequence
 
 from ...catalogue.finding import Finding
+from ...host.process import MAY_FAIL
 from ...pipeline.errors import ValidationError, suggest
 from .. import layout
 from ..change import Change, Observation, check_running, get_before, get_recorded
 from ..gates import NETWORKS_OVERLAP, PAUSES_NETWORK, REMOVES_NETWORK
-from ..layout import MAY_FAIL
 from ..rollback import find_differences
 from ..state_types import Command, Guard, Link, Network
 from ..types import NetworkWanted, Params, State

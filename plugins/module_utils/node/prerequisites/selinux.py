@@ -12,9 +12,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ...host.process import MAY_FAIL
 from ...pipeline.errors import ValidationError
 from ..change import Change, get_before, list_packages
-from ..layout import MAY_FAIL, SUBTREE_PATTERN
+from ..layout import SUBTREE_PATTERN
 from ..state import name_module, resolve_alias
 from ..state_types import Command
 from ..types import State

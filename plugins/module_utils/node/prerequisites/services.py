@@ -6,10 +6,10 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from ...host.process import MAY_FAIL
 from ...pipeline.errors import ValidationError
 from ..change import Change, check_running, get_before
 from ..gates import ENABLES_SERVICE
-from ..layout import MAY_FAIL
 from ..state_types import Command
 from ..types import State
 

@@ -7,9 +7,10 @@ from __future__ import annotations
 import itertools
 from collections.abc import Mapping, Sequence
 
+from ...host.process import MAY_FAIL
 from ..blocks import format_own_file
 from ..change import Change, Observation
-from ..layout import APT, DAEMON_RELOAD, DROP_IN, MAY_FAIL, TIMERS
+from ..layout import APT, DAEMON_RELOAD, DROP_IN, TIMERS
 from ..types import State, UpdatesWanted
 
 _DAYS = ("Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun")

@@ -13,6 +13,8 @@ from ..errors import ValidationError, raise_errors, suggest
 from ..plan import Plan
 from ..types import Cluster, ConfigT, ParamsT, Request, StateT, ValidationT, ValuesT, Variables
 
+#: They stop at the first harm. They save nothing: a restart changes no file, and a former secret never returns.
+WATCHED_VERBS = ("restart", "rotate")
 #: verb -> the variables that it reads, beside ``ha_confirm``
 VARIABLES: Mapping[str, Sequence[str]] = {
     "drain": ("ha_node",),

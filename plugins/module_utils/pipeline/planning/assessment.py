@@ -12,12 +12,14 @@ from ...catalogue.facts import NODE_PARTS, Clients, Facts, Machine, Member, Part
 from ...catalogue.finding import Finding
 from ...catalogue.peers import find_peer_hosts, index_hosts
 from ...catalogue.rule import Results, apply_rules
+from ...catalogue.rules.machines import UNFINISHED_CHANGE
 from ...catalogue.rules.members import MEMBER_UNKNOWN
 from ..endings import SERVICE_ENDS
 from ..errors import ValidationError
 from ..plan import IF_NEEDED, Plan
 from ..refusal import RefusalError, Verdict
 from ..system import AnySystem
+from ..transaction.observation import Observation, observe
 from ..types import AnyCluster, CommonState
 from .policy import fit_remedies, judge_health, judge_plan, list_warnings
 
@@ -33,6 +35,7 @@ class Decision:
     verdict: Verdict
     #: what verify says about the cluster before the run, without the hosts that are new
     health: Verdict
+    observation: Observation
     #: those hosts
     new_hosts: Sequence[str] = ()
     #: about variables and files, from ``System.check_configs``
@@ -120,12 +123,13 @@ def decide_plan(
     *,
     findings: Sequence[Finding] = (),
     consents: Sequence[str] = (),
+    is_return: Callable[[Plan], bool] = lambda _plan: False,
 ) -> Decision:
     """Plan the change or the verb. Raises ValidationError with every reason against it.
 
     ``errors`` are those that the nodes have found in their validation. A verb that needs no validation has no
     ``cluster.validated``; then no rule judges the rendered files. ``findings`` are those about ports and settings,
-    and ``consents`` the gates among them that ask for one.
+    and ``consents`` the gates among them that ask for one. ``is_return``: whether a plan goes to the last good state.
     """
     acceptance = cluster.request.acceptance
     planned_facts = collect_planned_facts(system, cluster)
@@ -149,13 +153,23 @@ def decide_plan(
     running = _apply_before(system, cluster, new_hosts, clients)
     if cluster.validated and (plan is None or any(row.reason != IF_NEEDED for row in plan.rows)):
         running.findings = _drop_leaving(running.findings, planned_facts)
-    verdict = judge_plan(planned, running, [*gates, *(plan.findings if plan else ())], acceptance)
+    health = fit_remedies(system, judge_health(running, acceptance), cluster.variables)
+    observation = observe(cluster.states, clients, health.errors)
+    gates += plan.findings if plan else ()
+    if plan and not cluster.request.verb and (observation["is_down"] or is_return(plan)):
+        gates = _lift_availability_gates(system, gates)
+    verdict = judge_plan(planned, running, gates, acceptance)
     verdict = fit_remedies(system, verdict, cluster.variables)
     if plan is None or messages or verdict.errors:
         consents = [*consents, *(gate.name for gate in system.gates if gate.refusal == "consent")]
         raise RefusalError(verdict.errors, acceptance, messages, consents, verdict)
-    health = fit_remedies(system, judge_health(running, acceptance), cluster.variables)
-    return Decision(plan, verdict, health, new_hosts, warnings)
+    return Decision(plan, verdict, health, observation, new_hosts, warnings)
+
+
+def _lift_availability_gates(system: AnySystem, findings: Sequence[Finding]) -> list[Finding]:
+    """They would refuse the repair."""
+    names = {gate.name for gate in system.gates if gate.is_for_availability}
+    return [replace(finding, refusal="never") if finding.rule in names else finding for finding in findings]
 
 
 def _drop_leaving(findings: Sequence[Finding], planned: AnyFacts) -> list[Finding]:
@@ -190,7 +204,9 @@ def _apply_before(
     if not states or (cluster.request.verb and not cluster.validated):
         return Results()
     absent = [*list_absent(cluster), *new_hosts]
-    return apply_rules(system.rules, collect_facts(system, states, absent=absent, clients=clients))
+    # The run itself says what it does with an unfinished change.
+    rules = [rule for rule in system.rules if rule is not UNFINISHED_CHANGE]
+    return apply_rules(rules, collect_facts(system, states, absent=absent, clients=clients))
 
 
 def _build_facts(

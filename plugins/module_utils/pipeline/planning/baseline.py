@@ -40,7 +40,7 @@ SERVICE_RULES = (
 class Baseline(TypedDict):
     """The health of a cluster before the run."""
 
-    #: see ``_identify``
+    #: see ``identify_finding``
     errors: list[str]
     #: whether the user's service behind a VIP was down
     is_down: bool
@@ -59,7 +59,7 @@ def take_baseline(system: AnySystem, states: Mapping[str, CommonState], errors: 
     running = {host: state for host, state in states.items() if state["running"]}
     is_down = bool(system.list_offers) and (not running or any(finding.stake == "service" for finding in errors))
     return Baseline(
-        errors=[_identify(finding) for finding in errors],
+        errors=[identify_finding(finding) for finding in errors],
         is_down=is_down,
         is_idle=is_down and not any(system.list_served(state) for state in running.values()),
         problems={host: state["problems"] for host, state in running.items() if is_down},
@@ -68,13 +68,13 @@ def take_baseline(system: AnySystem, states: Mapping[str, CommonState], errors: 
 
 def is_inherited(finding: Finding, baseline: Baseline) -> bool:
     """Return whether an error at the end of a run was not caused by that run."""
-    return _identify(finding) in baseline["errors"] or (
+    return identify_finding(finding) in baseline["errors"] or (
         baseline["is_idle"] and finding.rule in SERVICE_RULES and not _is_held_twice(finding)
     )
 
 
-def _identify(finding: Finding) -> str:
-    """A service that is down stays the same outage when its VIP moves."""
+def identify_finding(finding: Finding) -> str:
+    """Return what tells an error from others. A service that is down stays the same one when its VIP moves."""
     follows_vip = finding.stake == "service" and finding.rule in SERVICE_RULES and not _is_held_twice(finding)
     return finding.name if follows_vip else f"{finding.name} {finding.member}"
 

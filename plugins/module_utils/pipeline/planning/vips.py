@@ -25,6 +25,7 @@ RESTART_WITHOUT_STANDBY = Gate(
     "restart-without-standby",
     "The only node that can serve has to restart",
     "Clients are not served until it is back",
+    is_for_availability=True,
 )
 SPLIT_DURING_CHANGE = Gate(
     "split-during-change",

@@ -12,6 +12,7 @@ from ...pipeline.types import StateQuery
 from .adopt import variables
 from .change import check, plan
 from .change.migration.plan import FILES_NOT_LOADED
+from .change.transaction import TRANSACTION
 from .config import params, render, values
 from .read import cluster, members
 from .read.state import DEFAULT_INSTALLATION
@@ -52,6 +53,7 @@ HEARTBEAT: System[Params, State, Values, Config, Validation] = System(
     check_configs=check.check_configs,
     plan_change=plan.plan_change,
     describe_footprint=describe_footprint,
+    transaction=TRANSACTION,
     rules=RULES,
     gates=(*vips.GATES, FILES_NOT_LOADED),
     list_members=members.list_members,

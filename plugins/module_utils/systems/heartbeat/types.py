@@ -370,6 +370,8 @@ class Validation(CommonValidation):
     stale_metrics: list[str]
     #: why nodes with the running and with the new configuration would not hear each other
     split_brain_risks: list[str]
+    #: seconds after the change in which the node looks healthy although it is wrong
+    trial_s: int
     #: the addresses of the ucast lines, if the node will send to none of those that it sends to now
     new_targets: list[str]
     #: nodes that the new configuration no longer has -> their state, as this daemon sees it

@@ -10,6 +10,7 @@ from ...pipeline.system import System
 from ...pipeline.types import StateQuery
 from .adopt import variables
 from .change import check, plan
+from .change.transaction import TRANSACTION
 from .config import params, render, values
 from .config.options import DEFAULT_CONFIG_DIR
 from .read import cluster, members
@@ -44,6 +45,7 @@ KEEPALIVED: System[Params, State, Values, Config, Validation] = System(
     check_configs=check.check_configs,
     plan_change=plan.plan_change,
     describe_footprint=describe_footprint,
+    transaction=TRANSACTION,
     rules=RULES,
     gates=plan.GATES,
     list_members=members.list_members,

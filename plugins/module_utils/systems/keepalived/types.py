@@ -374,7 +374,6 @@ class Config(TypedDict):
     service_name: str
     binary: str
     runtime_dir: str
-    trial_file: str
     sysctl: dict[str, str]
     #: the path units that restart a service when its check asks for that
     restart_units: list[str]

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 from collections import Counter
 from typing import Optional
@@ -28,6 +29,24 @@ def find_split_brain_risks(old: Configuration, new: Configuration) -> list[str]:
     take the addresses.
     """
     return [*_check_keys(old.keyring, new.keyring), *_check_links(old, new)]
+
+
+def compute_trial_s(old: Configuration, new: Configuration) -> int:
+    """Return the seconds in which a node looks healthy although a changed check, link, timer or service is wrong."""
+    before, after = old.settings, new.settings
+    times_ms = [
+        check.fall * max(check.interval_ms, check.timeout_ms) + check.timeout_ms
+        for check in after.health_checks
+        if check not in before.health_checks
+    ]
+    if (before.media, before.serials, before.keepalive_ms) != (after.media, after.serials, after.keepalive_ms):
+        times_ms.append(max(before.deadtime_ms, after.deadtime_ms))
+    if (before.pings, before.ipfail) != (after.pings, after.ipfail):
+        times_ms.append(after.deadping_ms)
+    known = {service.label() for group in old.groups for service in group.services()}
+    if any(service.label() not in known for group in new.groups for service in group.services()):
+        times_ms.append(after.monitor_interval_ms)
+    return math.ceil(max(times_ms, default=0) / 1000)
 
 
 def list_new_targets(old: Configuration, new: Configuration) -> list[str]:

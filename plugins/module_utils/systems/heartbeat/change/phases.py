@@ -63,6 +63,13 @@ class Write(TypedDict):
     foreign_files: list[str]
 
 
+class ClearFailures(TypedDict):
+    """On a way back, which has no rendered files: these two are hbctl."""
+
+    python: str
+    zipapp_path: str
+
+
 class Migrate(TypedDict):
     """The beginning and the end of a turn of a migration."""
 

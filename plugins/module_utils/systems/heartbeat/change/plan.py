@@ -11,17 +11,19 @@ from typing import Optional, TypedDict
 from ....catalogue.finding import Finding
 from ....pipeline import endings
 from ....pipeline.errors import group_by_message, shorten_reasons
-from ....pipeline.phases import FormerMember, SharedPhase, Wait
+from ....pipeline.phases import FormerMember
 from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.planning import vips
 from ....pipeline.planning.vip_steps import plan_removal
 from ....pipeline.refusal import RefusalError
+from ....pipeline.transaction.interface import plan_watch
 from ..config.render import HARESOURCES, describe_foreign_files
 from ..read.cluster import describe_group, list_drained, list_replicas
 from ..types import HeartbeatCluster, HeartbeatNode
 from .migration.plan import is_migration, plan_migration
 from .node_steps import plan_files, plan_metrics, plan_support_files
 from .phases import HandOver, Phase
+from .transaction import compute_patience_s
 
 
 class ExpectedArguments(TypedDict):
@@ -60,6 +62,11 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
             steps += _plan_turn(cluster, node)
     for node in nodes:
         steps += plan_metrics(node)
+    if splits:
+        steps += [
+            _plan_watch(cluster, node, _build_write_step(cluster, node, None), None)
+            for node in _order_changing_nodes(cluster)
+        ]
     stopped = [node.state["node"] for node in nodes if node.state["manual_stop"]]
     return Plan(
         steps=steps,
@@ -194,7 +201,13 @@ def _plan_turn(cluster: HeartbeatCluster, node: HeartbeatNode) -> Iterator[Step]
         reason = "the new files may have removed the cause"
         yield Step(Phase.CLEAR_FAILURES, node.host, "clear the failures of groups", reason, turn=turn)
     if action != "write":
-        yield Step(SharedPhase.WAIT, node.host, arguments=Wait(expected=_build_expected(cluster, node)), turn=turn)
+        yield _plan_watch(cluster, node, write, _build_expected(cluster, node))
+
+
+def _plan_watch(
+    cluster: HeartbeatCluster, node: HeartbeatNode, write: Step, expected: Optional[ExpectedArguments]
+) -> Step:
+    return plan_watch(write, node.validation["trial_s"], patience_s=compute_patience_s(cluster), expected=expected)
 
 
 def _build_expected(cluster: HeartbeatCluster, node: HeartbeatNode) -> ExpectedArguments:

@@ -36,6 +36,7 @@ from ..read.state import find_linux_ha_pid
 from ..types import MARK, SECRET_DIRECTIVE, Config, Files, Validation
 from . import scripts, support
 from .changes import (
+    compute_trial_s,
     find_ending_services,
     find_moving_addresses,
     find_removed_addresses,
@@ -165,6 +166,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         "metrics_reasons": metrics_reasons,
         "stale_metrics": support.find_stale_metrics(config),
         "split_brain_risks": find_split_brain_risks(*changes) if changes else [],
+        "trial_s": compute_trial_s(*changes) if changes else 0,
         "new_targets": list_new_targets(*changes) if changes else [],
         "former_members": _find_former_members(*changes, status) if changes else {},
         "removed_addresses": find_removed_addresses(new, status) if new and status else [],

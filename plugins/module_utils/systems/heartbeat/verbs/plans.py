@@ -11,9 +11,10 @@ from ....pipeline.errors import ValidationError, raise_errors, suggest
 from ....pipeline.operations import vip_verbs
 from ....pipeline.operations.verbs import Verb
 from ....pipeline.operations.vip_verbs import REQUESTED, Nodes, describe_move
-from ....pipeline.phases import SharedPhase, Wait
 from ....pipeline.plan import Plan, Step, Turn
+from ....pipeline.transaction.interface import plan_watch
 from ..change.phases import Drain, HandOver, Phase, Restart, TakeOver, WriteKeys
+from ..change.transaction import compute_patience_s
 from ..config.status import GroupStatus, get_peer_states, list_active_peers, list_addresses
 from ..read.cluster import describe_group, list_drained, list_replicas, list_served
 from ..types import HeartbeatCluster, HeartbeatNode, State
@@ -102,9 +103,9 @@ def plan_restart(cluster: HeartbeatCluster) -> Plan:
         )
         steps += [_build_hand_over(node, restart), restart]
         # On all nodes, because only the holder knows that a failback is still to come.
-        next_turn = Turn(node.host)
         for host, host_expected in expected.items():
-            steps.append(Step(SharedPhase.WAIT, host, arguments=Wait(expected=host_expected), turn=next_turn))
+            watch = plan_watch(restart, patience_s=compute_patience_s(cluster), expected=host_expected)
+            steps.append(replace(watch, host=host))
     return _build_plan(cluster, steps, f"heartbeat was restarted on {', '.join(order)}.")
 
 
@@ -136,6 +137,7 @@ def plan_rotate(cluster: HeartbeatCluster) -> Plan:
             steps.append(replace(step, arguments=WriteKeys(text=text, wait_s=wait_s)))
             if cluster.nodes[host].state["running"]:
                 steps.append(replace(step, phase=Phase.LOAD_KEYS))
+        steps.append(plan_watch(steps[-1], patience_s=compute_patience_s(cluster)))
     return _build_plan(cluster, steps, "All nodes use the new key.")
 
 

@@ -67,8 +67,8 @@ def decide_change(running: Optional[RunningConfig], new_document: Document) -> C
         for old, new in pairs
         if (checks := describe_checks(new_document, new["name"]) - describe_checks(running.document, old["name"]))
     ]
-    # After a restart, keepalived itself waits for the first result of each script, but not of a real server's check.
-    trials = [compute_trial_s(new_document, name, checks) for _old, name, checks in new_checks if action == "reload"]
+    # Also after a restart, which waits for the first result of each script: a check may fail only on the master.
+    trials = [compute_trial_s(new_document, name, checks) for _old, name, checks in new_checks]
     return {
         "action": action,
         "regrouped": regrouped,

@@ -19,12 +19,10 @@ class Phase(BasePhase):
     START_AT_BOOT = "start_at_boot", "install"
     LEFTOVERS = "leftovers", "install"
 
-    #: It begins before the files are written, and ends after they are loaded.
-    TRIAL = "trial"
     RELOAD_TOGETHER = "reload_together"
     VERSION = "version"
     DATED_COPY = "dated_copy"
-    #: The shared phases load and wait follow.
+    #: The shared phases load and watch follow.
     WRITE = "write"
 
     # The verbs drain and undrain.
@@ -67,12 +65,6 @@ class Leftovers(TypedDict):
     paths: list[str]
     #: until each check that may still read them has ended
     wait_s: int
-
-
-class Trial(TypedDict):
-    """How long a node looks healthy although a new check fails."""
-
-    seconds: int
 
 
 class ReloadTogether(TypedDict):

@@ -14,23 +14,26 @@ from ....catalogue.rule import Gate
 from ....host.availability import PackageRequest, build_request
 from ....pipeline import endings
 from ....pipeline.errors import shorten_reasons
-from ....pipeline.phases import FormerMember, SharedPhase, Wait
+from ....pipeline.phases import FormerMember
 from ....pipeline.plan import Plan, Step, Turn, add_packages
 from ....pipeline.planning import vips
 from ....pipeline.planning.vip_steps import plan_load, plan_removal
 from ....pipeline.refusal import RefusalError
+from ....pipeline.transaction.interface import plan_watch
 from ..config.render import CONF
 from ..config.routers import list_vips
 from ..config.timing import compute_bounds
 from ..rules.runtime import list_ready_nodes, list_replicas
 from ..types import Config, KeepalivedCluster, KeepalivedNode, Params, Validation
 from .check import NOT_UNDERSTOOD, check_understood
-from .phases import Leftovers, Packages, Phase, ReloadTogether, SupportFiles, Trial
+from .phases import Leftovers, Packages, Phase, ReloadTogether, SupportFiles
+from .transaction import compute_patience_s, is_upgrade
 
 RESTARTS_ALL = Gate(
     "restarts-all-at-once",
     "A change needs both a common reload and restarts",
     "All nodes restart at once, and clients are interrupted",
+    is_for_availability=True,
 )
 GATES = (*vips.GATES, RESTARTS_ALL, NOT_UNDERSTOOD)
 #: the time that a busy node may need to start a check
@@ -124,12 +127,14 @@ def _plan_all_at_once(cluster: KeepalivedCluster, changing: Sequence[KeepalivedN
     reloading = [node.host for node in changing if node.validation["action"] == "reload"]
     for node in changing:
         write = _build_write_step(cluster, node, turn=None)
-        yield from _plan_trial(node, write)
         if node.host in reloading:
             arguments = ReloadTogether(hosts=reloading, needs_backup=node.validation["needs_backup"])
             yield replace(write, phase=Phase.RELOAD_TOGETHER, arguments=arguments)
         else:
             yield from _plan_files(node, write)
+    # A first run has no clients to watch.
+    for node in changing if any(node.state["pid"] for node in changing) else ():
+        yield _plan_node_watch(node, _build_write_step(cluster, node, turn=None), None)
 
 
 def _plan_turns(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode]) -> Iterator[Step]:
@@ -137,16 +142,19 @@ def _plan_turns(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode]) 
     for node in changing:
         turn = Turn(node.host)
         write = _build_write_step(cluster, node, turn)
-        yield from _plan_trial(node, write)
         yield from _plan_files(node, write)
         if node.validation["action"] != "write":
             expected = ExpectedArguments(holds=_list_kept_instances(cluster, node))
-            yield Step(SharedPhase.WAIT, node.host, arguments=Wait(expected=expected), turn=turn)
+            yield _plan_node_watch(node, write, expected)
 
 
-def _plan_trial(node: KeepalivedNode, write: Step) -> Iterator[Step]:
-    if seconds := node.validation["trial_s"]:
-        yield replace(write, phase=Phase.TRIAL, arguments=Trial(seconds=seconds))
+def _plan_node_watch(node: KeepalivedNode, write: Step, expected: Optional[ExpectedArguments]) -> Step:
+    """Return the step that judges a changed node."""
+    seconds = node.validation["trial_s"]
+    patience_s = compute_patience_s(node.state)
+    # A check that has failed for its whole time will not pass later.
+    settle_s = seconds + patience_s if seconds and node.validation["action"] == "reload" else 0
+    return plan_watch(write, seconds, patience_s=patience_s, settle_s=settle_s, expected=expected)
 
 
 def _plan_files(node: KeepalivedNode, write: Step) -> Iterator[Step]:
@@ -413,7 +421,15 @@ def _build_write_step(cluster: KeepalivedCluster, node: KeepalivedNode, turn: Op
     is_all_at_once = turn is None
     title = f"{action}, all at once" if is_all_at_once and action in ("reload", "restart") else action
     clients = _describe_effect(cluster, node, is_all_at_once)
-    return Step(Phase.WRITE, node.host, title, shorten_reasons(node.validation["reasons"]), clients, turn=turn)
+    return Step(
+        Phase.WRITE,
+        node.host,
+        title,
+        shorten_reasons(node.validation["reasons"]),
+        clients,
+        turn=turn,
+        is_final=is_upgrade(node),
+    )
 
 
 def _describe_effect(cluster: KeepalivedCluster, node: KeepalivedNode, is_all_at_once: bool) -> str:

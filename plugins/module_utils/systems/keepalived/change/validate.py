@@ -67,7 +67,6 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
     )
     old_routers = read_routers(old_document)[0]
     change = decide_change(_read_running_config(run, config, unit, options, old_document), new_document)
-    change["trial_s"] = max(change["trial_s"], _read_unfinished_trial_s(config))
     if config["is_stopped_by_hand"] and change["action"] == "start":
         change["reasons"] = [f"{path} differs" for path in _list_differing_files(config)]
         change["other_reasons"] = change["reasons"]
@@ -254,16 +253,8 @@ def _read_running_config(
     if read_text(options.config_file) != config["conf"]["content"]:
         reload_reasons = ["keepalived.conf has other comments or another layout"]
     reload_reasons += [f"{path} differs" for path in find_differing([config["drop_in"]])]
-    if _read_unfinished_trial_s(config):
-        reload_reasons.append("the last run ended before keepalived had judged its new checks")
     restart_reasons = list_restart_reasons(run, config, systemd.get_main_pid(unit), options.config_file, loaded_at)
     return RunningConfig(old_document, restart_reasons, reload_reasons)
-
-
-def _read_unfinished_trial_s(config: Config) -> int:
-    """Return the seconds that an interrupted run had to wait for its new checks, or 0."""
-    text = read_text(config["trial_file"]).partition(" ")[0]
-    return int(text) if text.isdecimal() else 0
 
 
 def _describe_test_errors(config: Config, lines: Sequence[str]) -> tuple[list[Finding], list[Unmet]]:

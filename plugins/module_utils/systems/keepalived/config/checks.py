@@ -21,8 +21,6 @@ _MAINTENANCE_SWITCH = "steadfast_maintenance"
 ARP_CHECK = "arp_check_"
 FIREWALL_CHECK = "firewall_check_"
 NO_SERVICE_CHECKS = (ARP_CHECK, FIREWALL_CHECK, CLOUD_ADDRESS)
-#: exists from before a node loads new checks until keepalived has judged them, and holds the seconds that this takes
-TRIAL_FILE = "/run/steadfast-keepalived.trial"
 #: two runs, one second apart, of which the last waits for half a second
 _FIREWALL_CHECK_S = 2.6
 #: how long a failed try listens whether the peers fail, too

@@ -17,7 +17,6 @@ from ....pipeline.render.templates import NoValues, Render, Template
 from ....pipeline.rendered_files import RenderedFile
 from ..types import Config, ConfValues, KeepalivedHost, Params, UnitValues
 from .calls import RUNNER, ZIPAPP_SUFFIX, is_for_one_node
-from .checks import TRIAL_FILE
 from .header import NOT_SHARED, OWN_TEMPLATE, add_header, hash_text
 from .launcher import add_launcher, format_launcher
 from .parser import LAUNCHER, Statement, find_all, parse_config
@@ -67,7 +66,6 @@ def render_config(host: KeepalivedHost, render: Render) -> Config:
         "service_name": params["service_name"],
         "binary": params["binary"],
         "runtime_dir": params["runtime_dir"],
-        "trial_file": TRIAL_FILE,
         "sysctl": params["sysctl"],
         "restart_units": name_restart_units(params["services"]),
         "needs_curl": params["needs_curl"],

@@ -24,7 +24,6 @@ from ....host.selinux import has_selinux
 from ....host.service_config import TEST_COMMANDS
 from ....host.start_programs import read_start_programs
 from ..config.checks import (
-    TRIAL_FILE,
     compute_delays,
     find_maintenance_file,
     has_arp_check,
@@ -218,8 +217,6 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
 
 def _add_checks(state: State, document: Document, details: Optional[DataDump]) -> None:
     """Add which checks the daemon runs, and which of them fail."""
-    if os.path.exists(TRIAL_FILE):
-        state["not_checked"].append("a run has not seen the result of its new checks. Run the playbook again")
     if state["instances"] and details is None:
         state["not_checked"].append("keepalived does not report its sockets and the results of its checks")
     add_results(state, document, details.failed if details and not state["is_in_maintenance"] else {})

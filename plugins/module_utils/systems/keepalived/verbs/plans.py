@@ -10,10 +10,12 @@ from ....pipeline.errors import ValidationError, raise_errors, suggest
 from ....pipeline.operations import vip_verbs
 from ....pipeline.operations.verbs import Verb
 from ....pipeline.operations.vip_verbs import REQUESTED, Nodes, describe_move
-from ....pipeline.phases import SharedPhase, Wait
+from ....pipeline.phases import Wait
 from ....pipeline.plan import Plan, Step, Turn
+from ....pipeline.transaction.interface import plan_watch
 from ..change.phases import Drain, Phase
 from ..change.plan import ExpectedArguments, plan_change
+from ..change.transaction import compute_patience_s
 from ..read.cluster import list_drained
 from ..rules.runtime import list_ready_nodes, list_replicas
 from ..types import KeepalivedCluster, KeepalivedNode
@@ -100,7 +102,7 @@ def plan_restart(cluster: KeepalivedCluster) -> Plan:
     for row in nodes.describe_restarts({host: _list_returning(cluster, cluster.nodes[host]) for host in order}):
         turn = Turn(row.node)
         steps.append(Step(Phase.RESTART, row.node, row.action, row.reason, row.clients, turn=turn))
-        steps.append(Step(SharedPhase.WAIT, row.node, arguments=Wait(expected={}), turn=turn))
+        steps.append(plan_watch(steps[-1], patience_s=compute_patience_s(cluster.states[row.node]), expected={}))
     return Plan(steps=steps, outcome=f"keepalived was restarted on {', '.join(order)}.")
 
 

@@ -8,7 +8,6 @@ from typing import Optional, TypedDict
 
 from ....host.directories import DirectoryNeed, require_trusted
 from ....uninstall.types import Footprint
-from ..config.checks import TRIAL_FILE
 from ..programs.records import RESULTS_DIR
 from ..types import Config, Params
 
@@ -37,7 +36,6 @@ def describe_footprint(variables: _Variables, params: Params, _config: Optional[
             f"{params['unit_dir']}/steadfast-keepalived-restart@.*",
             f"{params['script_dir']}/steadfast-*",
             RESULTS_DIR,
-            TRIAL_FILE,
             params["sysctl_path"],
             params["tmpfiles_path"],
             *(f"{params['runtime_dir']}/{name}" for name in _RUNTIME_ENTRIES),

@@ -1,0 +1,51 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Action cluster_report: compose the last message of a failed change. It runs once, and therefore it never fails."""
+
+from __future__ import annotations
+
+import shlex
+
+from ..module_utils.pipeline.transaction.report import Ending, Failure, format_cause, format_report
+from ..plugin_utils.runtime.ansible_internals import get_command_option
+from ..plugin_utils.runtime.output import print_warning
+from ..plugin_utils.steps.results import DIFFERENCE, JUDGE, PLAN, WATCH, PlanResult
+from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.variables.resolve import to_builtin
+
+
+class ActionModule(StepAction):
+    _requires_connection = False
+
+    def run_step(self) -> PlanResult:
+        """Return a plan that has only its end: an ``error``, or an ``outcome`` if the play goes on."""
+        failure: Failure = to_builtin(PLAN.get(self.task_vars)["failure"])
+        if failure["decision"] in ("unharmed", "unchanged"):
+            message = str(self.task_vars["__cluster_first_reason"]) or f"STOPPED: {format_cause(failure)}"
+        else:
+            message = format_report(failure, self._describe_ending(), _format_command())
+        is_kept = failure["decision"] == "kept" and failure["is_harm"] and not self.is_own_playbook
+        if is_kept or "cluster_resumes" in self.task_vars:
+            print_warning(message)
+            return {"error": "", "checks": False, "outcome": "The change is kept, although it does harm."}
+        return {"error": message}
+
+    def _describe_ending(self) -> Ending:
+        judged = to_builtin(JUDGE.get(self.task_vars))
+        results = to_builtin(WATCH.collect(self.task_vars, self.hosts))
+        states = {host: result["state"] for host, result in results.items() if "state" in result}
+        differences = to_builtin(DIFFERENCE.collect(self.task_vars, self.hosts))
+        hostvars = self.task_vars["hostvars"]
+        errors = dict.fromkeys(str(hostvars[host]["__cluster_way_back_error"]) for host in self.hosts)
+        return Ending(
+            error="; ".join(filter(None, errors)).removeprefix("STOPPED: ").partition(" -- ")[0],
+            harms=judged["reasons"] if judged.get("verdict") == "harm" else [],
+            summary=self.system.describe_cluster(states) if states else "",
+            differences={host: result.get("difference") for host, result in differences.items()},
+        )
+
+
+def _format_command() -> str:
+    """Return the command of this run, without its extra variables: they may be secret."""
+    inventories = [word for path in get_command_option("inventory") or () for word in ("-i", str(path))]
+    return shlex.join(["ansible-playbook", *inventories, *map(str, get_command_option("args") or ())])

@@ -1,0 +1,13 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# The standbys go back first, and then the holders.
+- name: Restore the files that no running daemon notices
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/restore.yml"
+
+- name: Take one node back at a time
+  ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
+  vars:
+    cluster_turn_file: node_back.yml
+  when: __cluster_plan.turns | length > 0
