@@ -24,8 +24,8 @@
     - name: Take the change back
       ansible.builtin.include_tasks: ../../cluster/tasks/go_back.yml
 
-    - name: End the run with what has happened
-      ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
-      vars:
-        cluster_error: "{{ __cluster_plan.error }}"
-      when: __cluster_plan.error | length > 0
+- name: End the run with what has happened
+  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
+  vars:
+    cluster_error: "{{ __cluster_plan.error }}"
+  when: __cluster_plan.error | length > 0

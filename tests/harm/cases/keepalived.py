@@ -4,8 +4,84 @@
 
 from __future__ import annotations
 
-from tests.harm.model import Change, HarmfulChange, WrongValues
+from tests.harm.model import ABSENT, Change, HarmfulChange, WrongValues
 
-HARMFUL: list[HarmfulChange] = []
-RIGHT: list[Change] = []
-WRONG_VALUES: WrongValues = {}
+WEB = "keepalived_instances/0"
+CHECK = f"{WEB}/health_checks/0"
+VIP = "{{ lab_networks.service.vips[0] }}"
+SECOND_VIP = "{{ lab_networks.service.vips[1] }}/24"
+QUICK = {"interval": 1, "timeout": 0.5, "fall": 2, "rise": 1}
+#: for the run that goes back
+ENDS_SECOND_VIP = ("-e", "ha_accept=service-ends")
+
+HARMFUL = [
+    HarmfulChange(
+        "wrong_check", {CHECK: {"url": "http://127.0.0.1:81/", **QUICK}}, word="web2: reload", shows_on_standby=True
+    ),
+    HarmfulChange("wrong_interface", {f"{WEB}/interface": "eth1"}, word="restart"),
+    HarmfulChange(
+        "check_fails_on_the_holder",
+        {f"{WEB}/health_checks/1": {"command": "/usr/local/bin/lacks-vip", "start_period": 0, **QUICK}},
+        prepare={
+            "keepalived": "printf '#!/bin/sh\\n"
+            "[ $(ip -4 -o address show eth0 | wc -l) = 1 ]\\n' > /usr/local/bin/lacks-vip; chmod 755 /usr/local/bin/lacks-vip"
+        },
+        word="web1: reload",
+    ),
+    HarmfulChange("holder_drops_requests", {f"{WEB}/options": {"no_accept": True}}, word="no longer served"),
+    HarmfulChange(
+        "daemon_cannot_start",
+        {"keepalived_unit_extra": "[Service]\nExecStartPre=/bin/false"},
+        word="web2",
+        shows_on_standby=True,
+    ),
+    HarmfulChange(
+        "all_at_once_with_a_wrong_check",
+        {f"{WEB}/virtual_router_id": 52, CHECK: {"url": "http://127.0.0.1:81/", **QUICK}},
+        options=("-e", "ha_accept=split-during-change,new-check-fails"),
+        word="all at once",
+    ),
+    HarmfulChange("kernel_setting", {"node_sysctl": {"net.ipv4.conf.all.arp_ignore": 8}}),
+]
+RIGHT = [
+    Change("second_vip", {f"{WEB}/addresses/2": SECOND_VIP}, options=ENDS_SECOND_VIP),
+    Change(
+        "second_instance",
+        {"keepalived_instances/1": {"name": "api", "virtual_router_id": 60, "addresses": [SECOND_VIP]}},
+        options=ENDS_SECOND_VIP,
+    ),
+    Change("other_page", {f"{CHECK}/url": "http://127.0.0.1/?health"}),
+    Change("second_check", {f"{WEB}/health_checks/1": {"tcp": 80, **QUICK}}),
+    Change("prefer_the_standby", {f"{WEB}/preferred": "web2", f"{WEB}/preempt": True}),
+    Change("slower_adverts", {f"{WEB}/advert_interval": 2}),
+    Change("restart_for_the_unit", {"keepalived_unit_extra": "[Service]\nLimitNOFILE=4096"}),
+    Change("more_arp", {f"{WEB}/garp": {"master_refresh": 30}}),
+    Change("kernel_setting", {"node_sysctl": {"net.ipv4.tcp_keepalive_time": 600}}),
+    Change(
+        "second_opening",
+        {"node_firewall_openings/1": {"name": "api", "protocol": "tcp", "port": 8443, "from": ["10.0.0.0/8"]}},
+    ),
+]
+WRONG_VALUES: WrongValues = {
+    f"{WEB}/name": ["www"],
+    f"{WEB}/virtual_router_id": [15, 510],
+    f"{WEB}/addresses/0": [f"{VIP}/32", f"{VIP}/8", "{{ lab_networks.service.router }}/24", SECOND_VIP, ABSENT],
+    f"{WEB}/addresses/1": ["2001:db8::10/64"],
+    f"{WEB}/interface": ["eth1", "eth2", "lo"],
+    f"{WEB}/mode": ["multicast"],
+    f"{WEB}/advert_interval": [0.1, 10],
+    f"{WEB}/track_interfaces": [["eth9"]],
+    f"{WEB}/virtual_routes": [["blackhole {{ lab_networks.service.ipv4 }}"]],
+    f"{WEB}/virtual_rules": [["to {{ lab_networks.service.ipv4 }} blackhole"]],
+    f"{WEB}/options": [{"use_vmac": True}, {"no_accept": True}],
+    f"{CHECK}/url": ["http://127.0.0.1/health", "https://127.0.0.1/", "http://127.0.0.1:8080/", f"http://{VIP}/"],
+    f"{CHECK}/timeout": [0.001, 1500],
+    f"{CHECK}/user": ["nginx"],
+    f"{CHECK}/primary_only": [True],
+    "keepalived_global_options": [{"vrrp_strict": True}],
+    "keepalived_unit_extra": ["[Service]\nPrivateNetwork=yes", "[Service]\nMemoryMax=1M"],
+    "node_firewall_openings/0/port": [8080],
+    "node_firewall_openings/0/protocol": ["udp"],
+    "node_firewall_openings/0/from": [["10.255.0.0/16"], ["0.0.0.0/0"]],
+    "node_manage_firewall": [False],
+}
