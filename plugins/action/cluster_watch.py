@@ -32,7 +32,7 @@ class ActionModule(WatchAction):
         round_ends = self.progress["round_ends"] if self.progress else until
         last: WatchResult = to_builtin(WATCH.get(self.task_vars) if self.progress else {})
         failing_since: Optional[float] = last["sight"]["failing_since"] if last else None
-        served = self._list_served(last.get("state"))
+        served = self._list_served(self._get_last_state())
         endpoints = [request["endpoint"] for request in self.before["requests"] if request["client"] == self.host]
         is_awaited = bool(self.progress and self.host in self.progress["waiting"])
         wait = _FIRST_WAIT_S if not (self.progress or self.limits.seconds) and self.limits.settle_s else 0
@@ -42,12 +42,13 @@ class ActionModule(WatchAction):
             answers = ask_endpoints(self, endpoints)
             failing_since = (failing_since or asked_at) if any(answer["error"] for answer in answers) else None
             released = [name for name in served if name not in self._list_served(result.get("state"))]
-            served = self._list_served(result.get("state"))
+            acquired = [name for name in self._list_served(result.get("state")) if name not in served]
             now = time.time()
             is_out = failing_since is not None and now - failing_since >= self.limits.patience_s
             if (
                 is_out
                 or released
+                or acquired
                 or (is_awaited and now >= until and "state" in result and not result["state"]["problems"])
             ):
                 shared.end()
@@ -56,12 +57,19 @@ class ActionModule(WatchAction):
             if shared.wait(_PAUSE_S if failing_since else min(_PAUSE_S, round_ends - now)):
                 break
             wait = 0
-        sight = Sight(answers=answers, failing_since=failing_since, released=released)
+        sight = Sight(answers=answers, failing_since=failing_since, released=released, acquired=acquired)
         return {**result, "sight": sight, "began": shared.began, "_ansible_no_log": self.is_hidden}
 
     @property
     def _has_to_be_healthy(self) -> bool:
         return self.host in self.watches and self.watches[self.host]["expected"] is not None
+
+    def _get_last_state(self) -> Any:
+        """Return the node as this run has seen it last. A service may move before the first look of a watch."""
+        states = [
+            result["state"] for result in (HOST.get(self.task_vars), WATCH.get(self.task_vars)) if "state" in result
+        ]
+        return to_builtin(max(states, key=lambda state: state["read_between"][0]))
 
     def _read_node(self, wait: float) -> WatchResult:
         """A node that cannot be read is no reason to stop watching the clients."""

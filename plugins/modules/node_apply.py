@@ -29,8 +29,9 @@ options:
     description:
       - V(apply) makes the change. V(record) only records the state before it.
       - A network change takes V(start), which sets the rollback timer, then V(test), then V(keep) or V(undo).
+      - Other changes that could cut Ansible off have V(timer) before them, and V(keep) after them.
     type: str
-    choices: [apply, record, start, test, keep, undo]
+    choices: [apply, record, timer, start, test, keep, undo]
     default: apply
 """
 
@@ -65,7 +66,7 @@ def main() -> None:
             "change": {"type": "dict", "required": True},
             "step": {
                 "type": "str",
-                "choices": ["apply", "record", "start", "test", "keep", "undo"],
+                "choices": ["apply", "record", "timer", "start", "test", "keep", "undo"],
                 "default": "apply",
             },
         }
@@ -77,6 +78,7 @@ def main() -> None:
     steps: dict[str, Callable[[], Optional[list[str]]]] = {
         "apply": lambda: apply.apply_change(run, change),
         "record": lambda: apply.record_begin(change),
+        "timer": lambda: rollback.set_timer(run, change),
         "start": lambda: rollback.start_change(run, change),
         "test": lambda: rollback.check_change(run, change["guard"]),
         "keep": lambda: rollback.keep_change(run, change),

@@ -35,6 +35,7 @@ def save_state(run: Run, name: str, change: Change, scope: Scope) -> None:
             units={},
             kernel_settings={},
             log_matches=[],
+            log_noise=[],
             details={},
             restored=[],
             is_undoing=False,
@@ -51,6 +52,7 @@ def save_state(run: Run, name: str, change: Change, scope: Scope) -> None:
     units.update({unit: {**units[unit], "is_active": None} for unit in scope.get("boot_units", ())})
     checkpoint["units"] = {**units, **checkpoint["units"]}
     checkpoint["log_matches"] = scope.get("log_matches") or [f"--unit={unit}" for unit in checkpoint["units"]]
+    checkpoint["log_noise"] = scope.get("log_noise", [])
     checkpoint["details"] = scope.get("details", {})
     checkpoint["hosts"] = change["hosts"]
     checkpoint["notes"] = change["notes"]
@@ -188,5 +190,6 @@ def _read_log(run: Run, checkpoint: Checkpoint) -> list[str]:
         return []
     since = f"--since=@{int(checkpoint['saved_at'])}"
     output = run(["journalctl", since, "--quiet", "--no-pager", "--output=cat", *checkpoint["log_matches"]])[1]
+    lines = [line for line in output.splitlines() if not line.startswith(tuple(checkpoint["log_noise"]))]
     # A daemon that fails repeats itself.
-    return list(dict.fromkeys(reversed(output.splitlines())))[:_LOG_LINES][::-1]
+    return list(dict.fromkeys(reversed(lines)))[:_LOG_LINES][::-1]

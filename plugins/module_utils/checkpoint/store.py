@@ -48,6 +48,7 @@ class Checkpoint(Change):
     units: dict[str, UnitState]
     kernel_settings: dict[str, SavedSetting]
     log_matches: list[str]
+    log_noise: list[str]
     details: dict[str, Any]
     #: the files that a way back has begun to restore. The daemon may still run those of the change.
     restored: list[str]

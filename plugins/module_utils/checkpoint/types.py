@@ -25,6 +25,8 @@ class Scope(TypedDict, total=False):
     kernel_settings: dict[str, str]
     #: The arguments of journalctl that select the evidence for a harm. The default is the log of ``units``.
     log_matches: list[str]
+    #: beginnings of lines there that tell nothing, such as the answers to the questions of a run
+    log_noise: list[str]
     #: Only the controller reads it: what the way back has to know about this node.
     details: dict[str, Any]
 

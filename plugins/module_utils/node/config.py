@@ -12,11 +12,12 @@ import ipaddress
 
 from ..host.files import diff_texts
 from ..pipeline.errors import ValidationError, raise_errors
-from . import layout
+from . import layout, lockout
 from .change import Change
 from .prerequisites import clock, disks, members, networks
 from .prerequisites.table import PREREQUISITES, UNRECORDED, compute_change, list_recorded
 from .state_types import Guard, PlannedChange, Undo
+from .stored import parse_openings
 from .types import Config, NodeHost, State
 
 _SECRET_KEYWORDS = (r"[\w-]*(?:psk|password|passphrase|-key\d?)",)
@@ -31,8 +32,18 @@ def render_config(host: NodeHost) -> Config:
     ]
     name_of_host = host.params["host"]
     risks = [risk for change in changes.values() for risk in change.risks]
+    timers = {
+        "first": lockout.plan_timer(
+            host.params, host.state, {name: changes[name] for name in changes if name != "last"}
+        ),
+        "last": lockout.plan_timer(
+            host.params, host.state, {name: changes[name] for name in changes if name == "last"}
+        ),
+    }
     return {
         "changes": {name: _to_planned(name, change, host) for name, change in changes.items()},
+        # They have no record, as the last change has none.
+        "timers": {name: _to_planned("last", timer, host) for name, timer in timers.items() if timer},
         "packages": sorted({package for change in changes.values() for package in change.packages}),
         "diffs": [diff for diff in diffs if diff],
         "probes": host.values["probes"],
@@ -74,6 +85,7 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
     raise_errors(errors)
     if "firewall" in wanted:
         now, last = (members.plan_firewall(wanted["firewall"], state, is_last) for is_last in (False, True))
+        final = parse_openings(last.files[layout.OPENINGS])
         if now.files != last.files:
             files = {layout.OPENINGS: last.files[layout.OPENINGS]}
             undo: Undo = {**(last.undo or {}), "files": {layout.OPENINGS: now.files[layout.OPENINGS]}}
@@ -85,6 +97,9 @@ def _find_changes(host: NodeHost) -> dict[str, Change]:
             elif last.files[layout.OPENINGS].count('"is_closed":') < now.files[layout.OPENINGS].count('"is_closed":'):
                 action = "remove the rules for a former port, at the end"
                 changes["last"] = dataclasses.replace(changes["last"], action=action, reasons=["it is no longer used"])
+        if name := next((name for name in ("last", "firewall") if name in changes), ""):
+            risks = [*changes[name].risks, *lockout.find_lockouts(params, state, final)]
+            changes[name] = dataclasses.replace(changes[name], risks=risks)
     return changes
 
 

@@ -40,6 +40,11 @@ TRAFFIC_BLOCKED = Gate(
     "Unless the test is wrong, the cluster splits, or serves no client",
     "new",
 )
+SHUTS_OUT_CLIENTS = Gate(
+    "shuts-out-clients",
+    "The firewall would admit fewer clients to a port with a service",
+    "Clients from the other sources are no longer served",
+)
 NO_CLIENT_SOURCES = Gate("no-client-sources", "The firewall lets no client in", "Clients are not served", "never")
 
 GATES = (
@@ -51,5 +56,6 @@ GATES = (
     ENABLES_SERVICE,
     NETWORKS_OVERLAP,
     TRAFFIC_BLOCKED,
+    SHUTS_OUT_CLIENTS,
     NO_CLIENT_SOURCES,
 )

@@ -30,8 +30,10 @@ class Phase(BasePhase):
     LATE_PACKAGES = "node_packages"
     #: Other steps need the result, so the nodes are read again after it.
     EARLY = "node_early"
+    TIMER = "node_timer"
     SETTINGS = "node_settings"
-    #: when the daemons have changed
+    #: These two come when the daemons have changed.
+    LAST_TIMER = "node_last_timer"
     LAST = "node_last"
 
 
@@ -66,11 +68,12 @@ def plan_change(cluster: NodeCluster) -> Plan:
         for node in cluster.rendered.values()
         for step in _plan_host(node.host, node.config, node.state, package_phase)
     ]
-    steps += [
-        _describe_change(Phase.LAST, host, config, "last")
-        for host, config in configs.items()
-        if "last" in config["changes"]
-    ]
+    for host, config in configs.items():
+        if "last" in config["changes"]:
+            steps += [
+                *_plan_timer(Phase.LAST_TIMER, host, config, "last"),
+                _describe_change(Phase.LAST, host, config, "last"),
+            ]
     warnings = []
     checks_health = _needs_health_check(cluster)
     if not checks_health:
@@ -101,11 +104,17 @@ def _plan_host(host: str, config: Config, state: State, package_phase: Phase) ->
         yield Step(package_phase, host, action, ", or ".join(dict.fromkeys(reasons)), arguments=arguments)
         # The step above names them. The plan after it records them.
         names = [name for name in names if name != "packages" or name not in needing]
+    yield from _plan_timer(Phase.TIMER, host, config, "first")
     for name in sorted(names, key=lambda name: not changes[name]["is_early"]):
         step = _describe_change(Phase.EARLY if changes[name]["is_early"] else Phase.SETTINGS, host, config, name)
         if name == "packages" and state["record"].get(name, {}).get("is_open"):
             step = replace(step, action="record the installed packages", reason="verify checks them from now on")
         yield step
+
+
+def _plan_timer(phase: Phase, host: str, config: Config, name: str) -> Iterator[Step]:
+    if timer := config["timers"].get(name):
+        yield Step(phase, host, timer["action"], timer["reasons"][0], arguments={"change": timer})
 
 
 def _describe_change(phase: Phase, host: str, config: Config, name: str) -> Step:

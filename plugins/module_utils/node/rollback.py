@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Changes the network of this node under a timer that rolls the change back.
+"""Changes the network of this node under a timer that rolls the change back. Other settings can use the timer.
 
 Change and rollback are shell scripts that systemd runs, so they need neither Ansible nor the connection. The timer is
 enabled, so it also fires after a reboot. The file ``pending`` decides a race: ``keep_change`` or the rollback gets it.
@@ -40,18 +40,21 @@ _ETHERTYPE_ARP = 0x0806
 
 def start_change(run: Run, change: PlannedChange) -> None:
     """Set the timer, and begin the change one second later, so that the answer to Ansible can leave first."""
+    set_timer(run, change)
+    forward = [*change["first"], *_stage_files("new", change["files"]), *change["commands"]]
+    script = [f"exec >{GUARD_DIR}/log 2>&1", f"trap 'echo $? >{GUARD_DIR}/code' EXIT", "set -e"]
+    apply.write_file(f"{GUARD_DIR}/change", format_own_file([*script, *map(_format_command, forward)]))
+    begin = ["systemd-run", "--collect", f"--unit={CHANGE_UNIT}", "--property=KillMode=process"]
+    run_commands(run, [[*begin, "/bin/sh", "-c", f"sleep 1; . {GUARD_DIR}/change"]])
+
+
+def set_timer(run: Run, change: PlannedChange) -> None:
+    """Save the files of a change, and set the timer that brings them back. Raises HostError and OSError."""
     remove_tree(GUARD_DIR)
     os.makedirs(GUARD_DIR, 0o700)
     old_files = {path: apply.read_file(path) for path in change["files"]}
-    forward = [*change["first"], *_stage_files("new", change["files"]), *change["commands"]]
     back = [*change["first"], *_stage_files("old", old_files), *change["guard"]["back"]]
     scripts = {
-        "change": [
-            f"exec >{GUARD_DIR}/log 2>&1",
-            f"trap 'echo $? >{GUARD_DIR}/code' EXIT",
-            "set -e",
-            *map(_format_command, forward),
-        ],
         "back": [
             f"if mv {GUARD_DIR}/pending {GUARD_DIR}/undoing || test -e {GUARD_DIR}/undoing; then",
             "echo 'The network change was not confirmed. Rolling it back.'",
@@ -68,9 +71,9 @@ def start_change(run: Run, change: PlannedChange) -> None:
     # KillMode: a DHCP client that ifup starts has to outlive the script.
     service = ["[Service]", "Type=oneshot", "KillMode=process", f"ExecStart=/bin/sh {GUARD_DIR}/back"]
     apply.write_file(_SERVICE, format_own_file(service))
-    arm = [["systemctl", verb, f"{ROLLBACK_UNIT}.timer"] for verb in ("enable", "restart")]
-    begin = ["systemd-run", "--collect", f"--unit={CHANGE_UNIT}", "--property=KillMode=process"]
-    run_commands(run, [DAEMON_RELOAD, *arm, [*begin, "/bin/sh", "-c", f"sleep 1; . {GUARD_DIR}/change"]])
+    run_commands(
+        run, [DAEMON_RELOAD, *(["systemctl", verb, f"{ROLLBACK_UNIT}.timer"] for verb in ("enable", "restart"))]
+    )
 
 
 def _stage_files(kind: str, files: Mapping[str, str]) -> list[Command]:

@@ -124,9 +124,10 @@ def _add_requested(run: Run, state: Reading, names: Mapping[str, Collection[str]
             )
         entries = [entry for link in network.read_links(run) for entry in link.get("addr_info", ())]
         state["local_addresses"] = [entry["local"] for entry in entries if entry.get("scope") != "host"]
-    if "member_files" in names:
+    if "member_files" in names or state["daemons"]:
         sockets = listeners.read_tcp_listeners(run)
         state["listening_ports"] = sorted({entry["port"] for entry in sockets if not _LOOPBACK.match(entry["address"])})
+    if "member_files" in names:
         state["is_nft_refused"] = "nft" in state["programs"] and bool(run(["nft", "list", "tables"])[0])
     if "network" in names:
         state["links"] = read_links(run)

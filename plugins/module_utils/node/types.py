@@ -236,6 +236,8 @@ class Config(TypedDict):
 
     #: by prerequisite, in their order. ``last`` is the change of the firewall when the daemons have changed.
     changes: dict[str, PlannedChange]
+    #: ``first`` and ``last`` -> what undoes these changes if they cut Ansible off
+    timers: dict[str, PlannedChange]
     packages: list[str]
     diffs: list[str]
     probes: list[Probe]

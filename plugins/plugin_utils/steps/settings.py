@@ -20,6 +20,7 @@ from .results import HOST, FilesResult, NodeResult
 from .step import StepAction
 
 CONSENTS = [gate.name for gate in GATES if gate.refusal == "consent"]
+_LAST_PHASES = (plan.Phase.LAST_TIMER, plan.Phase.LAST)
 #: A package such as epel-release may bring those of the system.
 _REPOSITORY = re.compile(r"\b(release|repos?|repository|keyring)\b")
 
@@ -43,8 +44,8 @@ class Settings:
         self.cluster = collect_node_changes(action)
         self.plan = plan.plan_change(self.cluster)
         #: the rows before those of the system, and after them
-        self.first_rows = list_rows(step for step in self.plan.config_steps if step.phase is not plan.Phase.LAST)
-        self.last_rows = list_rows(step for step in self.plan.config_steps if step.phase is plan.Phase.LAST)
+        self.first_rows = list_rows(step for step in self.plan.config_steps if step.phase not in _LAST_PHASES)
+        self.last_rows = list_rows(step for step in self.plan.config_steps if step.phase in _LAST_PHASES)
         self.changing = plan.list_changing(self.cluster)
         self.findings = [*list_gate_findings(self.cluster), *self.plan.findings]
         self.chores = list_pending_chores(action)

@@ -13,6 +13,7 @@ from ansible.module_utils.parsing.convert_bool import boolean
 
 from ...module_utils.checkpoint.types import Change, Difference, Scope
 from ...module_utils.node import way_back
+from ...module_utils.node.gates import SHUTS_OUT_CLIENTS
 from ...module_utils.node.types import NodeCluster
 from ...module_utils.pipeline.endings import SERVICE_ENDS
 from ...module_utils.pipeline.errors import ErrorMessage, ValidationError
@@ -63,6 +64,13 @@ def carry_over(last_plan: PlanResult) -> PlanResult:
 def list_watches(steps: Sequence[Step]) -> list[Watch]:
     """Return the arguments of the steps that watch."""
     return [to_builtin(step.arguments) for step in steps if "patience_s" in step.arguments]
+
+
+def _list_ending(decision: Decision) -> list[str]:
+    """Return ``Plan.ending``, with what the operator has agreed to."""
+    forms = {SERVICE_ENDS.name: "{}", SHUTS_OUT_CLIENTS.name: ":{}"}
+    agreed = [forms[entry.rule].format(entry.subject) for entry in decision.verdict.accepted if entry.rule in forms]
+    return [*decision.plan.ending, *agreed]
 
 
 class TransactionPlan:
@@ -136,10 +144,7 @@ class TransactionPlan:
     def describe(self, cluster: AnyCluster, settings: NodeCluster, decision: Decision, *, has_work: bool) -> PlanResult:
         """Return what the task files and the watches have to know. Raises ValidationError."""
         plan = decision.plan
-        ending = [
-            *plan.ending,
-            *(entry.subject for entry in decision.verdict.accepted if entry.rule == SERVICE_ENDS.name),
-        ]
+        ending = _list_ending(decision)
         now = leave_out_ending(self._last_plan.get("start", decision.observation), ending)
         watches = any(step.phase is SharedPhase.WATCH and not step.turn for step in plan.steps)
         is_running = "config" in self._action.tags and not self._action.is_check_mode

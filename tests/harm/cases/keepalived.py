@@ -13,6 +13,10 @@ SECOND_VIP = "{{ lab_networks.service.vips[1] }}/24"
 QUICK = {"interval": 1, "timeout": 0.5, "fall": 2, "rise": 1}
 #: for the run that goes back
 ENDS_SECOND_VIP = ("-e", "ha_accept=service-ends")
+INSTALL_LACKS_VIP = """
+printf '#!/bin/sh\\n[ $(ip -4 -o address show eth0 | wc -l) = 1 ]\\n' > /usr/local/bin/lacks-vip
+chmod 755 /usr/local/bin/lacks-vip
+"""
 
 HARMFUL = [
     HarmfulChange(
@@ -22,13 +26,10 @@ HARMFUL = [
     HarmfulChange(
         "check_fails_on_the_holder",
         {f"{WEB}/health_checks/1": {"command": "/usr/local/bin/lacks-vip", "start_period": 0, **QUICK}},
-        prepare={
-            "keepalived": "printf '#!/bin/sh\\n"
-            "[ $(ip -4 -o address show eth0 | wc -l) = 1 ]\\n' > /usr/local/bin/lacks-vip; chmod 755 /usr/local/bin/lacks-vip"
-        },
+        prepare={"keepalived": INSTALL_LACKS_VIP},
         word="web1: reload",
     ),
-    HarmfulChange("holder_drops_requests", {f"{WEB}/options": {"no_accept": True}}, word="no longer served"),
+    HarmfulChange("holder_drops_requests", {f"{WEB}/options": {"no_accept": True}}, word="a request to"),
     HarmfulChange(
         "daemon_cannot_start",
         {"keepalived_unit_extra": "[Service]\nExecStartPre=/bin/false"},

@@ -28,6 +28,7 @@ CONTROLLER_ONLY = (
     "drill/profile.py",
     "node/config.py",
     "node/health.py",
+    "node/lockout.py",
     "node/machine.py",
     "node/params.py",
     "node/plan.py",

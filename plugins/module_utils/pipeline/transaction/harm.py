@@ -32,8 +32,9 @@ class Sight(TypedDict):
     answers: list[Answer]
     #: since when one of its requests has failed each time, or None
     failing_since: Optional[float]
-    #: what it has ceased to serve in this round
+    #: what it has ceased to serve since the last round, and what it has begun to serve
     released: list[str]
+    acquired: list[str]
 
 
 class Progress(TypedDict):
@@ -119,7 +120,7 @@ def _advance(
     began = earlier["began"] if earlier else seen.began
     until = earlier["until"] if earlier else began + limits.seconds
     released = Counter(name for sight in seen.sights.values() for name in sight["released"])
-    if released:
+    if released or any(sight["acquired"] for sight in seen.sights.values()):
         # The checks need their time again on the next node.
         until = max(until, seen.ended + limits.seconds)
     outage_since = None
@@ -141,7 +142,7 @@ def _advance(
 
 def _describe_failures(sights: Mapping[str, Sight]) -> list[str]:
     return [
-        f"{host} is no longer served at {format_endpoint(answer['address'], answer['port'])}: {answer['error']}"
+        f"on {host}: a request to {format_endpoint(answer['address'], answer['port'])} fails: {answer['error']}"
         for host, sight in sights.items()
         for answer in sight["answers"]
         if answer["error"]

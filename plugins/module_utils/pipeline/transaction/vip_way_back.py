@@ -85,6 +85,8 @@ def plan_way_back(situation: Situation[Any, Any], held: Held, ready: Collection[
             left[node.host] = "its daemon would have to stop, and no other node could serve"
             continue
         turn = list(_plan_node(situation, node, Turn(node.host)))
+        if node.stops and held[node.host]:
+            turn[0] = replace(turn[0], clients=f"{', '.join(held[node.host])} moves")
         # A holder stops only when a standby is ready. Without a service, there is no time for that.
         is_needed = any(other.stops and held[other.host] for other in loading) and not held[node.host]
         if is_needed and node.was_running and not situation.has_outage:

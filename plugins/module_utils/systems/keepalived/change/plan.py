@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import Optional, TypedDict
+from typing import Optional
 
 from ....catalogue.finding import Finding
 from ....catalogue.new_checks import NEW_CHECK_FAILS
@@ -20,6 +20,7 @@ from ....pipeline.planning import vips
 from ....pipeline.planning.vip_steps import plan_load, plan_removal
 from ....pipeline.refusal import RefusalError
 from ....pipeline.transaction.interface import plan_watch
+from ....pipeline.types import Arguments
 from ..config.render import CONF
 from ..config.routers import list_vips
 from ..config.timing import compute_bounds
@@ -43,12 +44,6 @@ _KEEP_VALUES = (
     "virtual_router_id, addresses, version, advert_interval, auth, and 'mode: multicast' if it has no unicast_peer. "
     "Or use your file as it is, with keepalived_config_template"
 )
-
-
-class ExpectedArguments(TypedDict):
-    """Arguments of the module keepalived_info."""
-
-    holds: list[str]
 
 
 def plan_change(cluster: KeepalivedCluster) -> Plan:
@@ -144,11 +139,10 @@ def _plan_turns(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode]) 
         write = _build_write_step(cluster, node, turn)
         yield from _plan_files(node, write)
         if node.validation["action"] != "write":
-            expected = ExpectedArguments(holds=_list_kept_instances(cluster, node))
-            yield _plan_node_watch(node, write, expected)
+            yield _plan_node_watch(node, write, {})
 
 
-def _plan_node_watch(node: KeepalivedNode, write: Step, expected: Optional[ExpectedArguments]) -> Step:
+def _plan_node_watch(node: KeepalivedNode, write: Step, expected: Optional[Arguments]) -> Step:
     """Return the step that judges a changed node."""
     seconds = node.validation["trial_s"]
     patience_s = compute_patience_s(node.state)
@@ -405,14 +399,6 @@ def _describe_removal(cluster: KeepalivedCluster) -> str:
         effect = "ends" if ending.issuperset(instances[name]["addresses"] or [name]) else "moves"
         effects.setdefault(effect, []).append(name)
     return "; ".join(f"{', '.join(names)} {effect}" for effect, names in effects.items()) or "nothing"
-
-
-def _list_kept_instances(cluster: KeepalivedCluster, node: KeepalivedNode) -> list[str]:
-    """Return the instances that a node has to hold after its turn. A reload moves none, unless that is planned."""
-    if node.validation["action"] != "reload":
-        return []
-    moving = [*_list_preempted_instances(cluster, node), *_list_briefly_preempted_instances(cluster, node)]
-    return [name for name in _list_remaining_instances(node) if name not in moving]
 
 
 def _build_write_step(cluster: KeepalivedCluster, node: KeepalivedNode, turn: Optional[Turn]) -> Step:

@@ -51,6 +51,7 @@ def _describe_scope(node: KeepalivedNode, plan: Plan) -> Scope:
         },
         units=[f"{config['service_name']}.service", *config["restart_units"], *node.validation["obsolete_units"]],
         kernel_settings=dict(config["sysctl"]),
+        log_noise=["Printing ", "Track script "],
         details=dict(details),
     )
 

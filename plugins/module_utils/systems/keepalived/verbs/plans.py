@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import dataclasses
+from typing import TypedDict
 
 from ....pipeline.errors import ValidationError, raise_errors, suggest
 from ....pipeline.operations import vip_verbs
@@ -14,13 +15,19 @@ from ....pipeline.phases import Wait
 from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.transaction.interface import plan_watch
 from ..change.phases import Drain, Phase
-from ..change.plan import ExpectedArguments, plan_change
+from ..change.plan import plan_change
 from ..change.transaction import compute_patience_s
 from ..read.cluster import list_drained
 from ..rules.runtime import list_ready_nodes, list_replicas
 from ..types import KeepalivedCluster, KeepalivedNode
 
 _SYSTEM = "keepalived"
+
+
+class ExpectedArguments(TypedDict):
+    """Arguments of the module keepalived_info."""
+
+    holds: list[str]
 
 
 def plan_drain(cluster: KeepalivedCluster) -> Plan:
