@@ -13,7 +13,7 @@ from ..plugin_utils.runtime.connection import watch_connection
 from ..plugin_utils.runtime.rounds import SharedRound
 from ..plugin_utils.steps.clients import ask_endpoints
 from ..plugin_utils.steps.results import HOST, WATCH, WatchResult
-from ..plugin_utils.steps.state import USUAL_PARTS, read_common_expectations, read_state
+from ..plugin_utils.steps.state import USUAL_PARTS, read_state
 from ..plugin_utils.steps.step import explain_failure
 from ..plugin_utils.steps.watch import WatchAction
 from ..plugin_utils.variables.resolve import to_builtin
@@ -77,7 +77,6 @@ class ActionModule(WatchAction):
         expected = {
             **self.system.transaction.watch_arguments,
             **(self.watches[self.host]["expected"] or {} if self.host in self.watches else {}),
-            **read_common_expectations(self),
         }
         state = read_state(self, params, USUAL_PARTS if self.is_recheck else ["runtime"], expected, wait)
         return {"unreadable": explain_failure(state)} if state.get("failed") else {"state": state}
