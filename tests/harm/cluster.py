@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
 import os
 import signal
@@ -88,7 +89,9 @@ class Trial:
     def hold(self) -> Iterator[None]:
         """Bring about the former state, and prepare the nodes. After a failure, the next trial repairs the cluster."""
         note = self.example.directory / "in-force.json"
-        former = json.dumps(self.change.former)
+        # Another version of the collection may have other programs for the nodes.
+        version = hashlib.sha256((self.example.collection / "FILES.json").read_bytes()).hexdigest()
+        former = json.dumps([version, self.change.former])
         is_in_force = note.exists() and note.read_text(encoding="utf-8") == former
         note.unlink(missing_ok=True)
         self._write_files()
