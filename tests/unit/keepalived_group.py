@@ -201,7 +201,7 @@ class Group:
 
     def list_steps(self) -> list[tuple[str, str]]:
         """Return node and action of each step."""
-        return [(step.node, step.action) for step in self.plan().rows]
+        return [(step.node, step.action) for step in self.plan().rows if not step.action.startswith("watch ")]
 
     def get_error(self, **request: Any) -> str:
         """Return the refusal of the next run."""

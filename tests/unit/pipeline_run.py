@@ -19,7 +19,7 @@ from typing import Any, Optional
 import jinja2
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.pipeline.errors import Cause, ValidationError, group_by_message
-from module_utils.pipeline.plan import Plan, describe_steps
+from module_utils.pipeline.plan import Plan, Row, describe_steps
 from module_utils.pipeline.planning.assessment import Decision, decide_plan
 from module_utils.pipeline.system import System
 from module_utils.pipeline.types import Cluster, Host, HostInput, Request, build_nodes
@@ -141,6 +141,11 @@ def decide(system: System[Any, Any, Any, Any, Any], cluster: AnyCluster) -> Deci
 def collect_configs(cluster: AnyCluster) -> dict[str, Any]:
     """Return host -> its rendered files."""
     return {host: node.config for host, node in cluster.nodes.items()}
+
+
+def list_changing_rows(plan: Plan) -> list[Row]:
+    """Return the rows of a plan without those that only watch."""
+    return [row for row in (*plan.install_rows, *plan.rows) if not row.action.startswith("watch for ")]
 
 
 def list_turns(plan: Plan) -> list[str]:

@@ -32,6 +32,21 @@ EXAMPLES: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
     "no-start-at-boot": ({}, {"starts_at_boot": {"x.service": False}}),
     "certificate-expires": ({"certificates": ["/c"]}, {"certificates": {"/c": "expired"}}),
     "vips-leave-together": ({"vips": ["198.51.100.1/24", "198.51.100.2/24"]}, {"sysctl": NOT_PROMOTED}),
+    "unfinished-change": (
+        {},
+        {
+            "checkpoints": {
+                "x": {
+                    "id": "1",
+                    "hosts": [],
+                    "since": "noon",
+                    "has_changes": True,
+                    "is_undoing": False,
+                    "is_kept": False,
+                }
+            }
+        },
+    ),
     "mtus-differ": ({}, {"mtus": {"eth0": 9000}}),
     "cloned-machine": ({}, {"machine_id": "a"}),
     "restart-pending": ({}, {"changed_files": {"7": ["x.conf"]}}),

@@ -62,10 +62,16 @@ class _Node:
         return self.is_loading and (self.details["action"] != "reload" or not self.was_running)
 
 
-def plan_way_back(situation: Situation[Any, Any], held: Held, ready: Collection[str]) -> WayBack:
-    """Take the standbys back first, and then the holders. ``ready`` are the nodes that could take over now."""
+def plan_way_back(
+    situation: Situation[Any, Any], held: Held, ready: Collection[str], restarting: Collection[str] = ()
+) -> WayBack:
+    """Take the standbys back first, and then the holders.
+
+    ``ready`` are the nodes that could take over now. Those in ``restarting`` restart where a reload would do.
+    """
     nodes = sorted(
-        (_describe_node(situation, host) for host in situation.differences), key=lambda node: bool(held[node.host])
+        (_describe_node(situation, host, restarts=host in restarting) for host in situation.differences),
+        key=lambda node: bool(held[node.host]),
     )
     loading = [node for node in nodes if node.is_loading]
     if any(node.details["is_upgrade"] for node in loading):
@@ -96,9 +102,11 @@ def plan_way_back(situation: Situation[Any, Any], held: Held, ready: Collection[
     return WayBack(steps, left)
 
 
-def _describe_node(situation: Situation[Any, Any], host: str) -> _Node:
+def _describe_node(situation: Situation[Any, Any], host: str, *, restarts: bool) -> _Node:
     difference = situation.differences[host]
     details = cast(Details, difference["details"])
+    if restarts:
+        details = {**details, "action": "restart"}
     unit = f"{details['service_name']}.service"
     was_running = bool(difference["former_units"][unit]["is_active"])
     is_running = bool(difference["units"][unit]["is_active"])

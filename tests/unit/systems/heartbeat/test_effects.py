@@ -26,7 +26,7 @@ from module_utils.pipeline.types import AnyCluster
 from module_utils.systems.heartbeat.change import support, validate
 from module_utils.systems.heartbeat.rules.node import Expected, find_node_problems
 from module_utils.systems.heartbeat.system import HEARTBEAT
-from pipeline_run import ROOT, consent, list_messages
+from pipeline_run import ROOT, consent, list_changing_rows, list_messages
 from role_tasks import list_turn_tasks
 
 WEB = {"node": "n1", "addresses": [{"ip": VIP}], "services": ["nginx"]}
@@ -203,7 +203,7 @@ class ServingPair(Pair):
             plan = self.plan(acceptance=consent("service-ends"))
         except ValidationError as error:
             return f"refused: {error}"
-        text = "; ".join(f"{step.node} {step.action}: {step.clients}" for step in (*plan.install_rows, *plan.rows))
+        text = "; ".join(f"{step.node} {step.action}: {step.clients}" for step in list_changing_rows(plan))
         # Whatever the variable: consent is needed if, and only if, the plan ends something.
         assert any(finding.rule == "service-ends" for finding in plan.findings) == (" ends" in text)
         return text

@@ -111,9 +111,9 @@ def test_the_holder_comes_last_and_hands_over() -> None:
     assert pair.list_steps() == [("n2", "restart", "nothing"), ("n1", "restart", f"{VIP} handed over")]
     plan = pair.plan()
     assert (list_tasks("heartbeat", plan), list_turns(plan)) == (["rolling"], ["n2", "n1"])
-    assert list_turn_tasks("heartbeat", plan)[1] == ["hand_over", "write", "load", "wait_healthy"]
+    assert list_turn_tasks("heartbeat", plan)[1] == ["hand_over", "write", "load"]
     expected = {"absent": [], "groups": [KEY], "configuration_hash": "2"}
-    assert collect_arguments(plan, "wait")["n1"] == {"expected": expected}
+    assert collect_arguments(plan, "watch")["n1"]["expected"] == expected
 
 
 @pytest.mark.parametrize(
@@ -189,7 +189,7 @@ def test_a_new_node_starts_when_all_others_know_it() -> None:
     pair.validations = {"n1": {"action": "reload"}, "n2": {"action": "reload"}, "n3": {"action": "start"}}
     pair.set_variables()
     assert [step[:2] for step in pair.list_steps()] == [("n2", "reload"), ("n1", "reload"), ("n3", "start")]
-    assert collect_arguments(pair.plan(), "wait")["n2"]["expected"]["absent"] == ["n3"]
+    assert collect_arguments(pair.plan(), "watch")["n2"]["expected"]["absent"] == ["n3"]
 
 
 def test_a_former_member_is_stopped_before_the_others_forget_it() -> None:
@@ -234,7 +234,7 @@ def test_a_member_that_is_down_stays_in_the_configuration() -> None:
         pair.set_variables(absent_members=["n2"], links=links)
         assert {"node two", "ucast eth0 192.0.2.12"} <= set(pair.render().splitlines())
     pair.validations["n1"] = {"action": "reload"}
-    assert collect_arguments(pair.plan(), "wait")["n1"]["expected"]["absent"] == ["two"]
+    assert collect_arguments(pair.plan(), "watch")["n1"]["expected"]["absent"] == ["two"]
 
 
 def make_authkeys(secret: str) -> dict[str, bytes]:

@@ -111,7 +111,7 @@ DRAIN = ["Begin or end the drain", "Wait until the daemon has saved that for its
         ("drain", [["hand_over", *DRAIN]]),
         ("undrain", [DRAIN]),
         ("move", [["Move the groups to this node"]]),
-        ("restart", [["hand_over", "Restart heartbeat"], ["wait_healthy"]]),
+        ("restart", [["hand_over", "Restart heartbeat"]]),
     ],
 )
 def test_each_verb_runs_its_own_tasks(verb: str, turns: list[list[str]]) -> None:

@@ -47,11 +47,11 @@ def track(**commands: str) -> str:
         (track(a="/bin/true", firewall_check_web="/bin/false"), 3),
         (track(a="/bin/true") + "\nglobal_defs {\nscript_user other\n}", 8),
         (track(a="/bin/true") + "\nglobal_defs {\nrouter_id other\n}", 0),
-        (track(a="/bin/false").replace("eth0", "eth1"), 0),
+        (track(a="/bin/false").replace("eth0", "eth1"), 8),
     ],
     ids=["changed", "new", "firewall", "other user", "same check", "restart"],
 )
-def test_a_reload_gives_a_new_script_the_time_to_fail(new: str, trial_s: int) -> None:
+def test_a_change_gives_a_new_script_the_time_to_fail(new: str, trial_s: int) -> None:
     assert decide(track(a="/bin/true"), new)["trial_s"] == trial_s
 
 

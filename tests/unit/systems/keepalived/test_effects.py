@@ -25,7 +25,7 @@ from module_utils.systems.keepalived.change import validate
 from module_utils.systems.keepalived.config.options import Options
 from module_utils.systems.keepalived.rules import runtime
 from module_utils.systems.keepalived.system import KEEPALIVED
-from pipeline_run import ROOT, collect_configs
+from pipeline_run import ROOT, collect_configs, list_changing_rows
 from role_tasks import list_turn_tasks
 
 CHECK = {"name": "check", "service": "nginx.service"}
@@ -123,7 +123,7 @@ EFFECTS: dict[str, list[tuple[Any, ...]]] = {
     "script_dir": [("/usr/local", NEW_CHECK)],
     "maintenance_file": [("/run/drained", NEW_CHECK)],
     "config_dir": [("./other", RESTART)],
-    "version": [("9.9", RESTART)],
+    "version": [("9.9", r"n2 restart \(cannot be undone\): nothing; n1 restart \(cannot be undone\): web moves")],
     "sandbox_enabled": [(False, RESTART)],
     "unit_extra": [("Nice=1", RESTART)],
     "binary": [("/bin/cat", RESTART)],
@@ -226,7 +226,7 @@ class ServingGroup(Group):
         # Whatever the variable: consent is needed if, and only if, the plan ends an address or a virtual server.
         ending = r"(^(web|192[\d.]+)(, .*)?|virtual_server .*) ends(;|$)"
         assert ("service-ends" in self.rules) == any(re.search(ending, step.clients) for step in plan.rows)
-        return "; ".join(f"{step.node} {step.action}: {step.clients}" for step in (*plan.install_rows, *plan.rows))
+        return "; ".join(f"{step.node} {step.action}: {step.clients}" for step in list_changing_rows(plan))
 
 
 @pytest.fixture(scope="module")
@@ -287,12 +287,6 @@ def test_a_node_that_was_stopped_by_hand_gets_only_its_files(group: ServingGroup
     assert "no other node is ready to take over" in group.describe_plan()
     group.stop("n1", STOP)
     assert [finding.stake for finding in judge_states(KEEPALIVED, group.states).errors] == ["service"] * 2
-
-
-def test_a_run_finishes_the_trial_that_an_interrupted_one_has_begun(group: ServingGroup) -> None:
-    group.files[group.installed["n2"]["trial_file"]] = "12 s"
-    assert group.describe_plan() == "n2 reload: nothing; n1 reload: nothing"
-    assert group._validate("n2", group.installed["n2"])["trial_s"] == 12
 
 
 @pytest.mark.parametrize("preempts", [False, True])

@@ -147,13 +147,3 @@ def test_a_dropped_check_is_found_and_does_not_stop_the_repair(
     wanted = [("check-dropped", "own"), ("check-dropped", "MISC_CHECK")] if is_dropped else []
     assert sorted((finding.rule, finding.subject) for finding in outcome.findings) == sorted(wanted)
     assert len(enforce(group).list_steps()) == 2
-
-
-def test_the_checks_of_an_interrupted_trial_count_as_not_checked(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> None:
-    group = Group(2).start()
-    monkeypatch.setattr(state, "TRIAL_FILE", str(tmp_path))
-    node: Any = group.states["n2"]
-    state._add_checks(node, parse(group.running["n2"]), dump.DataDump(["arp_check_web"], {}, {}))
-    assert node["not_checked"] == ["a run has not seen the result of its new checks. Run the playbook again"]

@@ -39,10 +39,7 @@ def test_a_reload_goes_through_the_nodes_and_the_master_comes_last() -> None:
     assert [(step.node, step.action, step.clients) for step in plan.rows] == [
         (node, "reload", "nothing") for node in ("n2", "n3", "n1")
     ]
-    assert (list_tasks("keepalived", plan), collect_arguments(plan, "wait")["n1"]) == (
-        ["rolling"],
-        {"expected": {"holds": ["web"]}},
-    )
+    assert (list_tasks("keepalived", plan), collect_arguments(plan, "watch")["n1"]["expected"]) == (["rolling"], {})
 
 
 def test_a_restart_of_the_master_shows_what_clients_notice() -> None:
@@ -201,7 +198,7 @@ def test_the_plan_says_that_a_new_check_with_a_weight_may_move_the_vip(weight: i
     group.set_variables(instances=instances, scripts=[{"name": "a", "command": "/bin/false", "weight": weight}])
     group.start()
     group.variables["scripts"] = [{"name": "a", "command": "/bin/true", "weight": weight}]
-    assert ("web may move and come back" in group.plan().rows[-1].clients) == bool(weight)
+    assert ("web may move and come back" in group.plan().rows[-2].clients) == bool(weight)
 
 
 @pytest.mark.parametrize("state", [{"is_in_maintenance": True}, {"pid": 0}], ids=["drained", "down"])

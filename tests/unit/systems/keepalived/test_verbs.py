@@ -73,7 +73,7 @@ def test_a_rotation_changes_only_the_password() -> None:
         ("drain", ["Write the file that drains the node"], []),
         ("undrain", ["Remove the file that drains the node"], []),
         ("move", ["move"], []),
-        ("restart", ["rolling"], [["Restart keepalived", "wait_healthy"]]),
+        ("restart", ["rolling"], [["Restart keepalived"]]),
     ],
 )
 def test_each_verb_runs_its_own_tasks(verb: str, tasks: list[str], turn: list[list[str]]) -> None:

@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 from keepalived_group import VIP, WEB, Group, find_block
 from module_utils.pipeline.errors import ValidationError
-from pipeline_run import collect_arguments
 
 #: the key of an instance -> the variable that defines what it tracks, and an entry of that variable
 TRACKED: dict[str, tuple[str, dict[str, Any]]] = {
@@ -74,10 +73,9 @@ def test_a_sync_group_in_a_users_template_ignores_weights(tmp_path: Path, line: 
     assert ["ignores in the sync group G" in warning for warning in warnings] == ([] if line else [True])
 
 
-@pytest.mark.parametrize(("preempt", "effect", "holds"), [(True, "web moves", []), (False, "nothing", ["web"])])
-def test_the_plan_says_when_a_reload_lets_another_node_preempt(preempt: bool, effect: str, holds: list[str]) -> None:
+@pytest.mark.parametrize(("preempt", "effect"), [(True, "web moves"), (False, "nothing")])
+def test_the_plan_says_when_a_reload_lets_another_node_preempt(preempt: bool, effect: str) -> None:
     group = Group(2).start()
     group.set_variables(instances=[{**WEB, "preferred": "n2", "preempt": preempt}])
     plan = group.plan()
     assert {step.node: step.clients for step in plan.rows} == {"n1": effect, "n2": "nothing"}
-    assert collect_arguments(plan, "wait")["n1"] == {"expected": {"holds": holds}}

@@ -59,7 +59,9 @@ def _describe_scope(node: KeepalivedNode, plan: Plan) -> Scope:
 def _plan_way_back(situation: Situation[Params, State]) -> WayBack:
     states = situation.cluster.states
     held = {host: state["held_here"] for host, state in states.items()}
-    return vip_way_back.plan_way_back(situation, held, list_ready_nodes(states))
+    # A reload leaves some of a master's state, such as the rules of no_accept. A restart costs less than an outage.
+    restarting = [host for host in held if held[host] and situation.has_outage]
+    return vip_way_back.plan_way_back(situation, held, list_ready_nodes(states), restarting)
 
 
 TRANSACTION: Transaction[Params, State, Values, Config, Validation] = Transaction(
