@@ -7,12 +7,14 @@ from __future__ import annotations
 import dataclasses
 from typing import Any
 
+from ...module_utils.checkpoint.store import DIRECTORY as CHECKPOINTS
 from ...module_utils.pipeline.system import AnySystem
 from ...module_utils.pipeline.types import AnyCluster
 from ...module_utils.uninstall.types import Footprint
 from ..variables.resolve import to_builtin
 from .results import HOST, Footprints, HostResult
 from .step import StepAction
+from .transaction import name_checkpoint
 
 
 def build_footprint(system: AnySystem, checked: HostResult, config: Any = None) -> Footprint:
@@ -22,7 +24,9 @@ def build_footprint(system: AnySystem, checked: HostResult, config: Any = None) 
     params = to_builtin(checked["params"])
     footprint = system.describe_footprint(variables, params, config)
     openings = [opening["name"] for opening in variables["firewall_openings"] or ()]
-    return dataclasses.replace(footprint, members=params["members"], openings=openings)
+    # It has copies of the secrets, and a later cluster must not go back to it.
+    secrets = [*footprint.secrets, f"{CHECKPOINTS}/{name_checkpoint(system.name, params)}"]
+    return dataclasses.replace(footprint, members=params["members"], openings=openings, secrets=secrets)
 
 
 def list_footprints(action: StepAction, cluster: AnyCluster) -> Footprints:

@@ -5,7 +5,8 @@
 That file maps the short name of a module to its result. Other modules succeed. Further keys: ``files`` (path -> text,
 for what the roles read with the shell), ``client_error`` (what each request as a client gets), and ``unreachable``
 (true, or the module from which on the host is lost). Each call adds "HOST MODULE" to the file ``journal``.
-``full_facts`` are those that only a full gathering finds.
+With ``unreachable_after``, the host is lost when the journal has that line. ``full_facts`` are those that only a full gathering finds.
+With ``is_harmed``, each request fails from the first written file of any host until a way back has restored one.
 Only the commands of the lock really run, on the controller; the journal calls them ``lock``.
 """
 
@@ -41,7 +42,11 @@ def _reach_host(action: ActionBase, call: str) -> Any:
     results = json.loads(path.read_bytes()) if path.exists() else {}
     if results.get("unreachable") == call:
         path.write_text(json.dumps({"unreachable": True}))
-    if results.get("unreachable") in (True, call):
+    is_lost = (
+        "unreachable_after" in results
+        and results["unreachable_after"] in path.with_name("journal").read_text().splitlines()
+    )
+    if is_lost or results.get("unreachable") in (True, call):
         raise AnsibleConnectionFailure("no route to host")
     if call:
         with path.with_name("journal").open("a") as journal:
@@ -49,12 +54,45 @@ def _reach_host(action: ActionBase, call: str) -> Any:
     return results
 
 
+def _list_changed() -> list[str]:
+    """Return the hosts that have written files, and have not restored them."""
+    calls = Path(os.environ["STAND_INS"], "journal").read_text().splitlines()
+    hosts = [call.split()[0] for call in calls if call.endswith(" node_files")]
+    return [host for host in hosts if f"{host} checkpoint restore" not in calls]
+
+
+def _answer_checkpoint(arguments: Any) -> object:
+    """The journal gets "HOST checkpoint STEP", too."""
+    host = os.environ["STAND_IN_HOST"]
+    path = Path(os.environ["STAND_INS"], f"{host}.checkpoint")
+    with path.with_name("journal").open("a") as journal:
+        journal.write(f"{host} checkpoint {arguments['step']}\n")
+    if arguments["step"] == "save":
+        path.write_text(json.dumps([arguments["change"], arguments["scope"]]))
+    if arguments["step"] not in ("compare", "undone"):
+        return {"changed": arguments["step"] == "restore", "difference": None}
+    change, scope = json.loads(path.read_bytes())
+    changed = list(scope["files"]) if host in _list_changed() else []
+    units = {unit: {"is_active": True, "is_enabled": True} for unit in scope.get("units", ())}
+    difference = {
+        **change, "details": scope["details"], "has_changes": bool(changed), "is_undoing": False, "is_kept": False,
+        "saved": {}, "changed": changed, "foreign": [], "kernel_settings": [], "former_units": units, "units": units,
+        "entries": [], "log": ["a line of the log"],
+    }  # fmt: skip
+    return {"changed": False, "difference": difference}
+
+
 def _answer_module(action: ActionBase, module_name: str = "", module_args: Any = None, **_options: object) -> object:
     module = (module_name or action._task.action).rpartition(".")[2]
     results = _reach_host(action, module)
     if module == "cluster_client" and module not in results:
-        answer = {"error": results.get("client_error", ""), "is_local": False}
+        error = (
+            "connection refused" if results.get("is_harmed") and _list_changed() else results.get("client_error", "")
+        )
+        answer = {"error": error, "is_local": False}
         return {"answers": [{**endpoint, **answer} for endpoint in module_args["endpoints"]]}
+    if module == "cluster_checkpoint" and module not in results:
+        return _answer_checkpoint(module_args)
     if module == "setup" and "full_facts" in results and "!all" not in (module_args or {}).get("gather_subset", ()):
         return {"ansible_facts": {**results[module]["ansible_facts"], **results["full_facts"]}}
     if module == "node_info" and "refusals" in results and module_args["system"] is not None:

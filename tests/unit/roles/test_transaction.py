@@ -1,0 +1,87 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A failed change in a user's play, on stand-ins. ``tests/harm`` has the same on real nodes."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import pytest
+from ansible.release import __version__
+from stand_in_clusters import Run, build_cluster, run_plays
+
+LATER = {"name": "A later role", "ansible.builtin.ping": {}}
+FAILS = {"failed": True, "msg": "the disk is full"}
+#: Before that version, Ansible rescues only the host that has failed, and ends the play for the others.
+RESCUES_ALL = tuple(map(int, __version__.split(".")[:2])) >= (2, 17)
+
+
+def run_change(directory: Path, *arguments: str, **results: Any) -> Run:
+    """Only the standby c1n2 needs a change. The keywords are hosts, with more results of their modules."""
+    hosts = build_cluster("keepalived", directory, changing="c1n2")
+    for name, more in results.items():
+        hosts[name].results.update(more)
+    play = {"hosts": "all", "gather_facts": False, "roles": ["steadfast.ha.keepalived"], "tasks": [LATER]}
+    run = run_plays(directory, hosts, [play], *arguments)
+    return run._replace(output=" ".join(run.output.split()))
+
+
+def list_checkpoint_steps(run: Run, host: str) -> list[str]:
+    return [call.split()[-1] for call in run.journal if call.startswith(f"{host} checkpoint ")]
+
+
+def test_a_right_change_is_saved_first_and_drops_that_last(tmp_path: Path) -> None:
+    run = run_change(tmp_path)
+    assert (run.code, list_checkpoint_steps(run, "c1n1")) == (0, ["save", "drop"]), run.output
+    assert run.journal.index("c1n1 checkpoint save") < run.journal.index("c1n2 node_files")
+
+
+def test_harm_is_taken_back_under_the_lock_and_ends_the_play(tmp_path: Path) -> None:
+    run = run_change(tmp_path, c1n2={"is_harmed": True})
+    assert list_checkpoint_steps(run, "c1n2") == ["save", "compare", "restore", "drop"], run.output
+    words = ["TAKEN BACK: the step 'c1n2: reload", "a line of the log", "The former state serves again"]
+    assert (run.code, [word for word in words if word not in run.output]) == (2, []), run.output
+    assert "c1n1 ping" not in run.journal
+    assert "c1n2 lock" in run.journal[run.journal.index("c1n2 checkpoint drop") :]
+
+
+def test_a_kept_change_stays_and_the_play_goes_on(tmp_path: Path) -> None:
+    run = run_change(tmp_path, "-e", "ha_keep_failed_change=true", c1n2={"is_harmed": True})
+    assert (run.code, list_checkpoint_steps(run, "c1n2")) == (0, ["save", "compare", "keep"]), run.output
+    assert {"c1n1 ping", "c1n2 ping"} <= set(run.journal)
+    assert "KEPT: the step 'c1n2: reload" in run.output
+
+
+def test_a_wrong_value_of_that_variable_is_refused(tmp_path: Path) -> None:
+    run = run_change(tmp_path, "-e", "ha_keep_failed_change=ture")
+    assert "'ture' is neither true nor false" in run.output
+    assert "c1n2 node_files" not in run.journal
+
+
+def test_a_failed_way_back_keeps_the_saved_state_and_gives_the_next_command(tmp_path: Path) -> None:
+    run = run_change(tmp_path, c1n2={"systemd_service": FAILS})
+    assert run.code == 2
+    assert "drop" not in list_checkpoint_steps(run, "c1n1")
+    words = ["NOT TAKEN BACK", "The way back has failed", "c1n1: the former state", "Then run: ansible-playbook -i"]
+    assert [word for word in words if word not in run.output] == [], run.output
+
+
+def test_the_way_back_goes_on_without_a_node_that_is_lost_during_the_watch(tmp_path: Path) -> None:
+    run = run_change(tmp_path, c1n1={"unreachable_after": "c1n2 node_files"})
+    assert list_checkpoint_steps(run, "c1n2")[:3] == ["save", "compare", "restore"], run.output
+    assert run.code
+    assert "c1n1 no longer answers Ansible" in run.output
+
+
+@pytest.mark.skipif(not RESCUES_ALL, reason="the next run takes it back")
+def test_a_task_that_fails_on_one_host_outside_of_a_turn_takes_all_back(tmp_path: Path) -> None:
+    hosts = build_cluster("keepalived", tmp_path, changing="c1n2")
+    for host in hosts.values():
+        host.results["keepalived_step"]["validation"].update(missing=["a file"], is_pending=True)
+    hosts["c1n1"].results["shell"] = hosts["c1n1"].results["command"] = FAILS
+    run = run_plays(tmp_path, hosts, [{"hosts": "all", "roles": ["steadfast.ha.keepalived"], "tasks": [LATER]}])
+    assert [list_checkpoint_steps(run, host)[-2:] for host in hosts] == [["restore", "drop"]] * 2, run.output
+    assert "TAKEN BACK: the change has failed" in run.output
+    assert "the disk is full" in run.output.rpartition("TAKEN BACK")[2]
+    assert (run.code, "c1n2 ping" in run.journal) == (2, False)
