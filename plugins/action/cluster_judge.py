@@ -28,10 +28,13 @@ class ActionModule(WatchAction):
 
     def run_step(self) -> JudgeResult:
         results: dict[str, WatchResult] = to_builtin(WATCH.collect(self.task_vars, self.hosts))
+        # A host that was lost between two rounds still has its last result.
+        began = max((result["began"] for result in results.values()), default=time.time())
+        results = {host: result for host, result in results.items() if result["began"] == began}
         states = {host: result["state"] for host, result in results.items() if "state" in result}
         plan = PLAN.get(self.task_vars)
         seen = Round(
-            began=min(result["began"] for result in results.values()),
+            began=began,
             ended=time.time(),
             sights={host: result["sight"] for host, result in results.items()},
             errors=self._apply_rules(states),

@@ -25,10 +25,12 @@ class ActionModule(StepAction):
         else:
             message = format_report(failure, self._describe_ending(), _format_command())
         is_kept = failure["decision"] == "kept" and failure["is_harm"] and not self.is_own_playbook
-        if is_kept or "cluster_resumes" in self.task_vars:
+        # any_errors_fatal ends the play for a host, also after a rescue.
+        may_go_on = set(self.hosts) <= set(self.task_vars["ansible_play_batch"])
+        if may_go_on and (is_kept or "cluster_resumes" in self.task_vars):
             print_warning(message)
             return {"error": "", "checks": False, "outcome": "The change is kept, although it does harm."}
-        return {"error": message}
+        return {"error": message, "hosts": self.hosts}
 
     def _describe_ending(self) -> Ending:
         judged = to_builtin(JUDGE.get(self.task_vars))

@@ -7,6 +7,7 @@ from __future__ import annotations
 import time
 from typing import Any, Optional
 
+from ..module_utils.host.client import TIMEOUT_S, Answer
 from ..module_utils.pipeline.transaction.harm import Sight
 from ..plugin_utils.runtime.ansible_internals import get_task_id
 from ..plugin_utils.runtime.connection import watch_connection
@@ -31,34 +32,45 @@ class ActionModule(WatchAction):
         until = self.progress["until"] if self.progress else shared.began + self.limits.seconds
         round_ends = self.progress["round_ends"] if self.progress else until
         last: WatchResult = to_builtin(WATCH.get(self.task_vars) if self.progress else {})
-        failing_since: Optional[float] = last["sight"]["failing_since"] if last else None
+        self._failing_since: Optional[float] = last["sight"]["failing_since"] if last else None
         served = self._list_served(self._get_last_state())
-        endpoints = [request["endpoint"] for request in self.before["requests"] if request["client"] == self.host]
         is_awaited = bool(self.progress and self.host in self.progress["waiting"])
-        wait = _FIRST_WAIT_S if not (self.progress or self.limits.seconds) and self.limits.settle_s else 0
+        may_wait = not (self.progress or self.limits.seconds) and self.limits.settle_s and self._has_to_be_healthy
         while True:
-            result = self._read_node(wait if self._has_to_be_healthy else 0)
-            asked_at = time.time()
-            answers = ask_endpoints(self, endpoints)
-            failing_since = (failing_since or asked_at) if any(answer["error"] for answer in answers) else None
-            released = [name for name in served if name not in self._list_served(result.get("state"))]
-            acquired = [name for name in self._list_served(result.get("state")) if name not in served]
+            answers = self._ask_until_served(shared)
+            result = self._read_node(_FIRST_WAIT_S if may_wait and self._failing_since is None else 0)
+            serving = self._list_served(result.get("state"))
             now = time.time()
-            is_out = failing_since is not None and now - failing_since >= self.limits.patience_s
-            if (
-                is_out
-                or released
-                or acquired
-                or (is_awaited and now >= until and "state" in result and not result["state"]["problems"])
-            ):
+            has_settled = is_awaited and now >= until and "state" in result and not result["state"]["problems"]
+            if set(serving) != set(served) or has_settled:
                 shared.end()
-            if failing_since is None and now >= round_ends:
+            if now >= round_ends or shared.wait(min(_PAUSE_S, round_ends - now)):
                 break
-            if shared.wait(_PAUSE_S if failing_since else min(_PAUSE_S, round_ends - now)):
-                break
-            wait = 0
-        sight = Sight(answers=answers, failing_since=failing_since, released=released, acquired=acquired)
+        sight = Sight(
+            answers=answers,
+            failing_since=self._failing_since,
+            released=[name for name in served if name not in serving],
+            acquired=[name for name in serving if name not in served],
+        )
         return {**result, "sight": sight, "began": shared.began, "_ansible_no_log": self.is_hidden}
+
+    def _ask_until_served(self, shared: SharedRound) -> list[Answer]:
+        """Return the last answers. When the patience is used up, end the round for all hosts."""
+        endpoints = [request["endpoint"] for request in self.before["requests"] if request["client"] == self.host]
+        while True:
+            asked_at = time.time()
+            left_s = (self._failing_since or asked_at) + self.limits.patience_s - asked_at
+            answers = ask_endpoints(
+                self, endpoints, min(max(left_s, 1), TIMEOUT_S) if self._failing_since else TIMEOUT_S
+            )
+            if not any(answer["error"] for answer in answers):
+                self._failing_since = None
+                return answers
+            self._failing_since = self._failing_since or asked_at
+            if time.time() - self._failing_since >= self.limits.patience_s:
+                shared.end()
+            if shared.wait(asked_at + _PAUSE_S - time.time()):
+                return answers
 
     @property
     def _has_to_be_healthy(self) -> bool:

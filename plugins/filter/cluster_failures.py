@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Any
 
 DOCUMENTATION = r"""
@@ -16,7 +16,7 @@ description:
   - Internal. A rescue of the role C(cluster) records the failure of a host. An unreachable host leaves the play.
   - A task can also register C(__cluster_turn_result) with C(failure) or C(msg), and not fail.
     Then the reason is printed once.
-positional: play_hosts, hostvars
+positional: play_hosts, hostvars, roll_call
 options:
   _input:
     description: The hosts that take part.
@@ -32,6 +32,11 @@ options:
     description: The variable C(hostvars).
     type: dict
     required: true
+  roll_call:
+    description: On a way back, the fact C(__cluster_roll_call). The hosts that have the same count in place of O(play_hosts).
+    type: list
+    elements: str
+    default: []
 """
 
 EXAMPLES = r"""
@@ -48,13 +53,15 @@ _value:
 """
 
 
-def list_failures(hosts: Iterable[str], play_hosts: Collection[str], hostvars: Any) -> list[str]:
+def list_failures(
+    hosts: Iterable[str], play_hosts: Collection[str], hostvars: Any, roll_call: Sequence[str] = ()
+) -> list[str]:
     """Return the reasons, each once."""
     # Ansible loads all filter files of the collection in each task.
-    from ..plugin_utils.steps.results import FAILURE, TURN
+    from ..plugin_utils.steps.results import FAILURE, TURN, has_answered
 
     def find_reason(host: str) -> str:
-        if host not in play_hosts:
+        if not (has_answered(hostvars[host], roll_call) if roll_call else host in play_hosts):
             return f"because {host} is unreachable or has failed"
         result = hostvars[host].get(TURN.name) or {}
         reason = result.get("failure") or result.get("msg")

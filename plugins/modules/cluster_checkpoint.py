@@ -25,9 +25,10 @@ options:
   step:
     description:
       - V(save) adds to the checkpoint, V(compare) reads it, V(restore) takes a part back, and V(drop) removes it.
-      - V(undone) records that the way back of this node has ended, and V(keep) that the failed change stays.
+      - V(undone) records that the way back of this node has ended, and V(failed) that it has failed.
+      - V(keep) records that the failed change stays.
     type: str
-    choices: [save, compare, restore, undone, keep, drop]
+    choices: [save, compare, restore, undone, failed, keep, drop]
     required: true
   name:
     description: The name of the checkpoint. Set by the action.
@@ -54,7 +55,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 difference:
-  description: How the node differs from its checkpoint, after the steps V(compare) and V(undone). Otherwise null.
+  description: How the node differs from its checkpoint, after V(compare), V(undone) and V(failed). Otherwise null.
   type: dict
   returned: success
 """
@@ -72,7 +73,7 @@ def main() -> None:
         argument_spec={
             "step": {
                 "type": "str",
-                "choices": ["save", "compare", "restore", "undone", "keep", "drop"],
+                "choices": ["save", "compare", "restore", "undone", "failed", "keep", "drop"],
                 "required": True,
             },
             "name": {"type": "str", "required": True},
@@ -90,6 +91,7 @@ def main() -> None:
         "save": lambda: steps.save_state(run, name, params["change"], params["scope"]),
         "restore": lambda: steps.restore_state(run, name, params["restore"]),
         "undone": lambda: steps.mark_undone(name),
+        "failed": lambda: steps.mark_failed(name),
         "keep": lambda: steps.mark_kept(name),
         "drop": lambda: store.drop_checkpoint(name),
     }
@@ -97,7 +99,7 @@ def main() -> None:
     with module.work_as_root():
         if step in effects and not module.check_mode:
             effects[step]()
-        difference = steps.compare_state(run, name) if step in ("compare", "undone") else None
+        difference = steps.compare_state(run, name) if step in ("compare", "undone", "failed") else None
         # Otherwise a node that the plan leaves alone would count as changed.
         module.exit_json(changed=step == "restore", difference=difference)
 

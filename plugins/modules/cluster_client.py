@@ -22,6 +22,10 @@ options:
     type: list
     elements: dict
     default: []
+  timeout:
+    description: Set by the action. The seconds that a port has to accept, and again to react.
+    type: float
+    default: 3.0
 """
 
 EXAMPLES = r"""
@@ -37,15 +41,18 @@ answers:
   returned: success
 """
 
-from ansible_collections.steadfast.ha.plugins.module_utils.host.client import ask_services
+from ansible_collections.steadfast.ha.plugins.module_utils.host.client import TIMEOUT_S, ask_services
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 
 
 def main() -> None:
     """Run the module."""
-    spec = {"endpoints": {"type": "list", "elements": "dict", "default": []}}
+    spec = {
+        "endpoints": {"type": "list", "elements": "dict", "default": []},
+        "timeout": {"type": "float", "default": TIMEOUT_S},
+    }
     module = NodeModule(argument_spec=spec, supports_check_mode=True)
-    module.exit_json(changed=False, answers=ask_services(module.params["endpoints"]))
+    module.exit_json(changed=False, answers=ask_services(module.params["endpoints"], module.params["timeout"]))
 
 
 if __name__ == "__main__":

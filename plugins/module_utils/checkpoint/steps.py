@@ -38,6 +38,7 @@ def save_state(run: Run, name: str, change: Change, scope: Scope) -> None:
             log_noise=[],
             details={},
             restored=[],
+            failures=0,
             is_undoing=False,
             is_kept=False,
         )
@@ -80,6 +81,7 @@ def compare_state(run: Run, name: str) -> Optional[Difference]:
         **store.summarize(name, checkpoint),
         notes=checkpoint["notes"],
         details=checkpoint["details"],
+        failures=checkpoint["failures"],
         saved={path: saved["digest"] for path, saved in checkpoint["files"].items()},
         changed=changed,
         foreign=foreign,
@@ -127,6 +129,12 @@ def mark_undone(name: str) -> None:
     checkpoint = _require_checkpoint(name)
     store.remove_entries(name)
     store.write_checkpoint(name, {**checkpoint, "restored": [], "is_undoing": True})
+
+
+def mark_failed(name: str) -> None:
+    """Record that the way back has failed."""
+    checkpoint = _require_checkpoint(name)
+    store.write_checkpoint(name, {**checkpoint, "failures": checkpoint["failures"] + 1})
 
 
 def mark_kept(name: str) -> None:

@@ -52,6 +52,8 @@ class Checkpoint(Change):
     details: dict[str, Any]
     #: the files that a way back has begun to restore. The daemon may still run those of the change.
     restored: list[str]
+    #: see ``Difference``
+    failures: int
     #: see ``Summary``
     is_undoing: bool
     is_kept: bool

@@ -71,6 +71,8 @@ class Difference(Summary):
 
     notes: Any
     details: dict[str, Any]
+    #: how often a way back has failed
+    failures: int
     #: path -> its SHA-256 before the change, or ``ABSENT``
     saved: dict[str, str]
     #: The files that the run has changed. Also those that a way back has restored, until it has ended.

@@ -11,7 +11,7 @@ from ansible.errors import AnsibleActionFail
 
 from ...module_utils.catalogue import clients, node_ports
 from ...module_utils.catalogue.facts import Clients
-from ...module_utils.host.client import Answer, Endpoint
+from ...module_utils.host.client import TIMEOUT_S, Answer, Endpoint
 from ...module_utils.pipeline.errors import ValidationError
 from ...module_utils.pipeline.types import CommonState
 from ...module_utils.pipeline.variables.clients import parse_client_ports
@@ -47,11 +47,11 @@ def ask_services(action: StepAction, read_states: ReadStates) -> list[Answer]:
     return ask_endpoints(action, endpoints)
 
 
-def ask_endpoints(action: StepAction, endpoints: Sequence[Endpoint]) -> list[Answer]:
+def ask_endpoints(action: StepAction, endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S) -> list[Answer]:
     """Return what this host gets there. No module runs for an empty list."""
     if not endpoints:
         return []
-    result = action.run_module("steadfast.ha.cluster_client", {"endpoints": endpoints})
+    result = action.run_module("steadfast.ha.cluster_client", {"endpoints": endpoints, "timeout": timeout_s})
     if result.get("failed"):
         raise AnsibleActionFail(f"cannot ask the services as a client: {result.get('msg')}")
     answers: list[Answer] = to_builtin(result["answers"])

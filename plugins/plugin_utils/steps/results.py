@@ -328,6 +328,12 @@ def _has_succeeded(result: Optional[TaskResult]) -> bool:
     return bool(result and not any(result.get(key) for key in ("failed", "skipped", "unreachable")))
 
 
+def has_answered(variables: Variables, roll_call: Sequence[str]) -> bool:
+    """Return whether the host with these variables has answered the last roll call of a way back. See go_back.yml."""
+    return len(variables.get(ROLL_CALL, ())) == len(roll_call)
+
+
+ROLL_CALL = "__cluster_roll_call"
 MEMBER = Registered[MemberResult]("__cluster_member")
 SCOPES = Registered[ScopesResult]("__cluster_scopes")
 #: a loop over the members

@@ -19,14 +19,14 @@ from ...module_utils.pipeline.errors import explain_missing_sudo
 from ...module_utils.pipeline.system import AnySystem
 from ...module_utils.pipeline.types import Arguments, Request, Variables
 from ...module_utils.pipeline.variables.options import Option
-from ..runtime.ansible_internals import add_facts, list_extra_names
+from ..runtime.ansible_internals import add_facts, get_raw_variables, list_extra_names
 from ..runtime.ansible_version import refuse_old_ansible
 from ..runtime.no_log import Result, run_hidden
 from ..variables.acceptance import read_acceptance
 from ..variables.names import check_names
 from ..variables.request import read_request
 from ..variables.resolve import load_options, to_builtin
-from .results import MEMBER, HostResult, Stage
+from .results import MEMBER, ROLL_CALL, HostResult, Stage, has_answered
 
 TAGS = ("install", "config", "verify")
 #: The steps that a verb can leave out, in their order.
@@ -78,6 +78,9 @@ class StepAction(ActionBase):
     def hosts(self) -> list[str]:
         """The hosts that run this task together. A condition may have left some of the batch out of the role."""
         batch = list(map(str, self.own_vars["ansible_play_batch"]))
+        if self.stage and (roll_call := self.own_vars.get(ROLL_CALL)):
+            hostvars = self.own_vars["hostvars"]
+            return [host for host in self.stage["hosts"] if has_answered(get_raw_variables(hostvars, host), roll_call)]
         if self.stage:
             present = set(batch)
             return [host for host in self.stage["hosts"] if host in present]

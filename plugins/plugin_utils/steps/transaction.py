@@ -30,6 +30,9 @@ from ..variables.resolve import load_options, to_builtin
 from .results import HOST, PlanResult, TransactionData, hand_over_steps
 from .step import StepAction
 
+#: A way back that has failed so often is not tried again. It would stand in the way of the repair.
+_TRIES = 2
+
 
 def name_checkpoint(system: str, params: CommonParams) -> str:
     """Return the name of the checkpoint on a host. The host may be in a second cluster, with another unit."""
@@ -96,6 +99,8 @@ class TransactionPlan:
     def _may_resume(self) -> bool:
         action = self._action
         is_first = not self._earlier and "cluster_is_resumed" not in action.task_vars
+        if any(difference["failures"] >= _TRIES for difference in self._differences.values()):
+            return False
         return is_first and self._is_read and not action.is_check_mode and "config" in action.tags
 
     def is_return(self, cluster: AnyCluster, plan: Plan) -> bool:

@@ -17,7 +17,8 @@
 - name: Record which hosts stop
   ansible.builtin.set_fact:
     __cluster_stop_batch: >-
-      {{ ansible_play_batch | select('in', cluster_stopping_hosts | default(__cluster_stage.hosts | default(ansible_play_batch))) | list }}
+      {{ cluster_batch | default(ansible_play_batch)
+         | select('in', cluster_stopping_hosts | default(__cluster_stage.hosts | default(ansible_play_batch))) | list }}
 
 - name: Stop on these hosts
   steadfast.ha.cluster_stop: &stop

@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # From here on, __cluster_plan is the plan of the way back.
+# The hosts that any_errors_fatal has sent here are no longer in ansible_play_hosts. So those that still take part answer a roll call.
 - name: Record why the change has stopped
   ansible.builtin.set_fact:
     __cluster_first_reason: "{{ __cluster_stop_reason | default('') }}"
@@ -10,6 +11,7 @@
       {{ "at the task '" ~ ansible_failed_task.name | default('unknown') ~ "': " ~ ansible_failed_result.msg | default('no message')
          if ansible_failed_result is defined else '' }}
     __cluster_way_back_error: ""
+    __cluster_roll_call: [answers]
 
 - name: Look at the cluster, if no watch has just done that
   ansible.builtin.include_tasks: ../../cluster/tasks/observe.yml
@@ -73,3 +75,7 @@
   steadfast.ha.cluster_report:
   register: __cluster_plan
   run_once: true
+
+- name: End the roll call
+  ansible.builtin.set_fact:
+    __cluster_roll_call: []

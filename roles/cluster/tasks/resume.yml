@@ -21,6 +21,13 @@
     cluster_resumes: true
   when: __cluster_plan.transaction.is_undoing or __cluster_judge.verdict == 'harm'
 
+- name: Stop if the way back has ended the play for a host
+  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
+  vars:
+    cluster_error: "{{ __cluster_plan.error }}"
+    cluster_batch: "{{ __cluster_plan.hosts }}"
+  when: __cluster_plan.error | length > 0
+
 - name: Read the nodes again, and plan this run
   ansible.builtin.include_tasks: ../../cluster/tasks/plan.yml
   vars:

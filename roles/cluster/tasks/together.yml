@@ -19,10 +19,15 @@
       ansible.builtin.set_fact:
         __cluster_failure: "on {{ inventory_hostname }}: {{ ansible_failed_result.msg | default('no message') }}"
 
+- name: Answer the roll call of a way back
+  ansible.builtin.set_fact:
+    __cluster_roll_call: "{{ __cluster_roll_call + ['answers'] }}"
+  when: __cluster_roll_call | default([]) | length > 0
+
 # Every host fails. If only one did, and the caller rescued it, the others would go on.
 - name: Stop if a host has failed
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
     cluster_error: "STOPPED: the change failed {{ __cluster_failures | join('; ') }} -- {{ cluster_note }}"
-    __cluster_failures: "{{ cluster_hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) }}"
+    __cluster_failures: "{{ cluster_hosts | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars, __cluster_roll_call | default([])) }}"
   when: __cluster_failures | length > 0

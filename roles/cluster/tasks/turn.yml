@@ -20,11 +20,18 @@
         __cluster_failure: >-
           at the task '{{ ansible_failed_task.name | default('unknown') }}': {{ ansible_failed_result.msg | default('no message') }}
 
+- name: Answer the roll call of a way back
+  ansible.builtin.set_fact:
+    __cluster_roll_call: "{{ __cluster_roll_call + ['answers'] }}"
+  when: __cluster_roll_call | default([]) | length > 0
+
 - name: Watch what the turn has done
   ansible.builtin.include_tasks: ../../cluster/tasks/observe.yml
   when:
     - __cluster_plan.turns[__cluster_turn_number].is_watched
-    - __cluster_plan.turns[__cluster_turn_number].steps | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars) | length == 0
+    - >-
+      __cluster_plan.turns[__cluster_turn_number].steps
+      | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars, __cluster_roll_call | default([])) | length == 0
 
 # Every host fails. If only one did, and the caller rescued it, the others would go on to the next turn.
 - name: Stop the rolling change  # noqa: jinja[invalid] - the linter has no number for the slices
@@ -33,7 +40,7 @@
     cluster_error: "STOPPED: the change of {{ __cluster_turn.name }} failed {{ __cluster_failures | join('; ') }} -- {{ __cluster_progress }}"
     __cluster_turn: "{{ __cluster_plan.turns[__cluster_turn_number] }}"
     __cluster_failures: >-
-      {{ __cluster_turn.steps | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars)
+      {{ __cluster_turn.steps | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars, __cluster_roll_call | default([]))
          or [__cluster_judge.msg if __cluster_turn.is_watched else ''] | select | list }}
     __cluster_names: "{{ __cluster_plan.turns | map(attribute='name') | list }}"
     __cluster_before: "{{ __cluster_names[:__cluster_turn_number] | reject('eq', __cluster_turn.name) | unique | list }}"

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The standbys go back first, and then the holders.
-- name: Restore the files that no running daemon notices
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/restore.yml"
+- name: Take those nodes back that need no turn
+  ansible.builtin.import_tasks: "{{ role_path }}/tasks/node_back.yml"
 
 - name: Take one node back at a time
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml

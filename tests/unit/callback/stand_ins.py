@@ -5,7 +5,8 @@
 That file maps the short name of a module to its result. Other modules succeed. Further keys: ``files`` (path -> text,
 for what the roles read with the shell), ``client_error`` (what each request as a client gets), and ``unreachable``
 (true, or the module from which on the host is lost). Each call adds "HOST MODULE" to the file ``journal``.
-With ``unreachable_after``, the host is lost when the journal has that line. ``full_facts`` are those that only a full gathering finds.
+With ``unreachable_after``, the host is lost when the journal has that line.
+``full_facts`` are those that only a full gathering finds.
 With ``is_harmed``, each request fails from the first written file of any host until a way back has restored one.
 Only the commands of the lock really run, on the controller; the journal calls them ``lock``.
 """
@@ -69,7 +70,7 @@ def _answer_checkpoint(arguments: Any) -> object:
         journal.write(f"{host} checkpoint {arguments['step']}\n")
     if arguments["step"] == "save":
         path.write_text(json.dumps([arguments["change"], arguments["scope"]]))
-    if arguments["step"] not in ("compare", "undone"):
+    if arguments["step"] not in ("compare", "undone", "failed"):
         return {"changed": arguments["step"] == "restore", "difference": None}
     change, scope = json.loads(path.read_bytes())
     changed = list(scope["files"]) if host in _list_changed() else []

@@ -170,7 +170,7 @@ CHANGED = {"has_changes": True, "is_undoing": False, "changed": ["/a"], "foreign
             {},
             {"error": "the disk is full", "differences": {"n1": CHANGED, "n2": None}},
             ["has failed: the disk is full", "n1: the change (/a)", "n2: not known", "run: COMMAND"],
-            "compare compare",
+            "failed failed",
         ),
         ({"decision": "kept"}, {}, ["KEPT", "ha_keep_failed_change is true"], "keep keep"),
     ],

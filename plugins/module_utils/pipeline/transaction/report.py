@@ -56,7 +56,9 @@ def choose_last_step(failure: Failure, host: str, error: str) -> str:
         return "keep"
     if failure["decision"] == "unharmed":
         return "drop" if failure["is_complete"] else "compare"
-    if error or host in failure["left"]:
+    if error:
+        return "failed"
+    if host in failure["left"]:
         return "compare"
     if failure["decision"] == "back" and (failure["left"] or failure["lost"]):
         return "undone"

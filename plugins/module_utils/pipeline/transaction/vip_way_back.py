@@ -90,7 +90,9 @@ def plan_way_back(
         if node.stops and held[node.host] and not (standbys - {node.host} or situation.has_outage):
             left[node.host] = "its daemon would have to stop, and no other node could serve"
             continue
-        turn = list(_plan_node(situation, node, Turn(node.host)))
+        # During an outage, only a holder that stops takes a turn. All others go back at once, which is faster.
+        takes_turn = not situation.has_outage or (node.stops and bool(held[node.host]))
+        turn = list(_plan_node(situation, node, Turn(node.host) if takes_turn else None))
         if node.stops and held[node.host]:
             turn[0] = replace(turn[0], clients=f"{', '.join(held[node.host])} moves")
         # A holder stops only when a standby is ready. Without a service, there is no time for that.
@@ -99,7 +101,7 @@ def plan_way_back(
             turn.append(plan_watch(turn[0], expected={}))
         steps += turn
         standbys = standbys | {node.host} if node.was_running else standbys - {node.host}
-    return WayBack(steps, left)
+    return WayBack(sorted(steps, key=lambda step: bool(step.turn)), left)
 
 
 def _describe_node(situation: Situation[Any, Any], host: str, *, restarts: bool) -> _Node:

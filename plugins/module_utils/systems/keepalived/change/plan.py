@@ -129,7 +129,7 @@ def _plan_all_at_once(cluster: KeepalivedCluster, changing: Sequence[KeepalivedN
             yield from _plan_files(node, write)
     # A first run has no clients to watch.
     for node in changing if any(node.state["pid"] for node in changing) else ():
-        yield _plan_node_watch(node, _build_write_step(cluster, node, turn=None), None)
+        yield _plan_node_watch(cluster, node, _build_write_step(cluster, node, turn=None))
 
 
 def _plan_turns(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode]) -> Iterator[Step]:
@@ -139,15 +139,16 @@ def _plan_turns(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode]) 
         write = _build_write_step(cluster, node, turn)
         yield from _plan_files(node, write)
         if node.validation["action"] != "write":
-            yield _plan_node_watch(node, write, {})
+            yield _plan_node_watch(cluster, node, write)
 
 
-def _plan_node_watch(node: KeepalivedNode, write: Step, expected: Optional[Arguments]) -> Step:
+def _plan_node_watch(cluster: KeepalivedCluster, node: KeepalivedNode, write: Step) -> Step:
     """Return the step that judges a changed node."""
     seconds = node.validation["trial_s"]
-    patience_s = compute_patience_s(node.state)
+    patience_s = compute_patience_s(node.state, is_handed_over=bool(write.turn and _list_ready_peers(cluster, node)))
     # A check that has failed for its whole time will not pass later.
-    settle_s = seconds + patience_s if seconds and node.validation["action"] == "reload" else 0
+    settle_s = seconds + 2 * patience_s if seconds and node.validation["action"] == "reload" else 0
+    expected: Optional[Arguments] = None if node.validation["action"] == "write" else {}
     return plan_watch(write, seconds, patience_s=patience_s, settle_s=settle_s, expected=expected)
 
 

@@ -16,12 +16,15 @@ from ..types import Config, KeepalivedCluster, KeepalivedNode, Params, State, Va
 _MARGIN_S = 3
 
 
-def compute_patience_s(state: State) -> float:
-    """Return how long a planned move may leave clients without an answer: as long as the loss of a node."""
+def compute_patience_s(state: State, *, is_handed_over: bool = True) -> float:
+    """Return how long a planned move may leave clients without an answer. Without a hand-over, there is an election."""
     bounds = [
         compute_bounds(instance["advert_interval"], instance["version"], 1) for instance in state["instances"].values()
     ]
-    return max((bound["silent_loss"] for bound in bounds), default=0) / 1000 + _MARGIN_S
+    return (
+        max((bound["clean_stop" if is_handed_over else "silent_loss"] for bound in bounds), default=0) / 1000
+        + _MARGIN_S
+    )
 
 
 def is_upgrade(node: KeepalivedNode) -> bool:

@@ -1,0 +1,24 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+major_changes:
+  - >-
+    all systems - a run watches each step as a client, and takes a harmful change back. The next run finishes or undoes an interrupted change.
+    See ``docs/systems/take-back.md``.
+
+breaking_changes:
+  - >-
+    all systems - a failed change no longer stays in force. If a later role of your play completes it, set ``ha_keep_failed_change`` to true.
+    If your service needs more than a few seconds to answer after a move, raise ``SYSTEM_settle_timeout`` by that time.
+  - all systems - verify fails with ``unfinished-change`` after an interrupted run. Run the playbook of the system again.
+  - >-
+    all systems - a firewall change that admits fewer sources to the port of a running service needs consent. Add
+    ``-e ha_accept=shuts-out-clients`` for that run.
+
+minor_changes:
+  - node - a timer on the node undoes a firewall rule for the SSH port, or a kernel setting in ``net.*``, if it cuts Ansible off.
+  - all systems - a gate that protects against an outage only warns if no client is served, or if the run returns to the last good state.
+
+bugfixes:
+  - keepalived - a check that fails only on the holder, and a wrong ``interface``, no longer stay in force.
