@@ -10,6 +10,7 @@ from dataclasses import replace
 
 from ..module_utils.catalogue.finding import Finding
 from ..module_utils.catalogue.rule import apply_rules
+from ..module_utils.node.way_back import Phase
 from ..module_utils.pipeline.planning.assessment import collect_facts
 from ..module_utils.pipeline.planning.baseline import is_inherited
 from ..module_utils.pipeline.planning.policy import judge_health
@@ -20,7 +21,7 @@ from ..plugin_utils.steps.results import HOST, PLAN, WATCH, JudgeResult, WatchRe
 from ..plugin_utils.steps.watch import WatchAction
 from ..plugin_utils.variables.resolve import to_builtin
 
-_SETTINGS = "the settings of the machines: firewall, kernel, names and clock"
+_SETTINGS_PHASES = (Phase.WATCH.key, Phase.WATCH_LATER.key)
 
 
 class ActionModule(WatchAction):
@@ -42,7 +43,7 @@ class ActionModule(WatchAction):
             lost=[host for host in plan["hosts"] if host not in results],
         )
         judgement = judge_round(self.before, self.limits, seen, self.progress)
-        steps = [_SETTINGS] if self.phase == "watch_settings" else [watch["step"] for watch in self.watches.values()]
+        steps = [watch["step"] for watch in self.watches.values()]
         is_stopping = judgement.verdict in ("harm", "unsettled")
         return {
             "verdict": judgement.verdict,
@@ -62,8 +63,11 @@ class ActionModule(WatchAction):
             return []
         # A service that was down before must not stop the play that may repair it.
         plan = PLAN.get(self.task_vars)
-        is_going_back = "failure" in plan or plan["checkpoint_step"] == "resume"
-        inherited = (self.before if is_going_back else plan["baseline"])["problems"].get(host, [])
+        # Only the step that changes a daemon can be expected to cure it.
+        may_cure = self.phase not in _SETTINGS_PHASES and "failure" not in plan and plan["checkpoint_step"] != "resume"
+        if not may_cure and self.before["problems"].get(host):
+            return []
+        inherited = plan["baseline"]["problems"].get(host, [])
         return [problem for problem in result["state"]["problems"] if problem not in inherited]
 
     def _apply_rules(self, states: Mapping[str, CommonState]) -> list[Finding]:

@@ -49,6 +49,7 @@ _NOTHING_TO_DO = PlanResult(
     checks=False,
     is_watched=False,
     watches=False,
+    later_hosts=[],
     checkpoint="",
     checkpoint_step="",
     baseline=HEALTHY,
@@ -76,7 +77,8 @@ class ActionModule(StepAction):
             return {**result, **self._plan(), "_ansible_no_log": self.is_hidden}
         except ValidationError as refusal:
             resumption = {} if self.others else self._transaction.plan_resumption()
-            return {**result, **(resumption or self._refuse(refusal))}
+            result = {**result, **(resumption or self._refuse(refusal))}
+            return {**result, "_ansible_no_log": self.is_hidden} if "transaction" in result else result
 
     @cached_property
     def _transaction(self) -> TransactionPlan:
@@ -120,7 +122,10 @@ class ActionModule(StepAction):
         require_install_tag(self, run.install_rows)
         watched = self._transaction.describe(cluster, settings.cluster, decision, has_work=run.has_work)
         run.print(warnings, files, self._secrets)
-        return {**run.describe(has_postponed_checks=bool(postponed)), **watched}
+        return {
+            **run.describe(has_postponed_checks=bool(postponed), is_watched=watched.get("is_watched", False)),
+            **watched,
+        }
 
     def _collect_results(self, files: Mapping[str, FilesResult]) -> AnyCluster:
         """Return the results of all earlier steps. Raises ValidationError with the errors of the first that has any."""

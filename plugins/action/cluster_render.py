@@ -35,7 +35,7 @@ from ..plugin_utils.variables.templates import Renderer
 class ActionModule(StepAction):
     def run_step(self) -> FilesResult:
         values = VALUES.get(self.task_vars).get("by_host", {})
-        is_watched_verb = self.request.verb in WATCHED_VERBS if self.host in values else False
+        is_watched_verb = "state" in HOST.get(self.task_vars) and self.request.verb in WATCHED_VERBS
         if is_watched_verb and not self.needs_step("render"):
             return {"errors": [], "secrets": [], "answers": ask_services(self, self._read_states)}
         if self.host not in values or not self.needs_step("render"):

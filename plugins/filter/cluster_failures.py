@@ -33,7 +33,7 @@ options:
     type: dict
     required: true
   roll_call:
-    description: On a way back, the fact C(__cluster_roll_call). The hosts that have the same count in place of O(play_hosts).
+    description: The fact C(__cluster_roll_call) of a way back. The hosts that have answered it replace O(play_hosts).
     type: list
     elements: str
     default: []

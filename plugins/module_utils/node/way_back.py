@@ -1,16 +1,18 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What a run of a system saves of the settings of a machine, and how it takes them back."""
+"""How a run of a system saves the settings of a machine, judges them, and takes them back."""
 
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator, Sequence
 from typing import Optional, TypedDict
 
 from ..checkpoint.types import ABSENT, ANY, Difference, Restore, Scope
 from ..pipeline.plan import BasePhase, Step
+from ..pipeline.transaction.interface import PATIENCE_S, plan_watch
 from ..pipeline.transaction.way_back import plan_restore
+from . import plan
 from .apply import encode_file
 from .layout import OPENINGS, RECORD
 from .state_types import Command, PlannedChange
@@ -18,8 +20,11 @@ from .types import Config
 
 
 class Phase(BasePhase):
-    """In the opposite order of a change: its last step is undone before the daemons, and its first one after them."""
+    """The phases that a transaction adds to the settings."""
 
+    WATCH = "watch_settings"
+    WATCH_LATER = "watch_later_settings"
+    #: The last step of a change is undone before the daemons, and its first one after them.
     REOPEN = "node_reopen"
     RESTORE = "node_restore"
 
@@ -63,6 +68,20 @@ def describe_scope(config: Config, earlier: Optional[SavedSettings]) -> tuple[Sc
         saved["paths"] = sorted({*saved["paths"], RECORD})
     saved["kernel_settings"] = sorted({*saved["kernel_settings"], *kernel_settings})
     return Scope(files=files, kernel_settings=kernel_settings), saved
+
+
+def plan_watches(steps: Sequence[Step], running: Collection[str], serving: Collection[str]) -> list[Step]:
+    """Return the steps that judge the settings. They go to the standbys first, or else to one node."""
+    actions: dict[str, list[str]] = {}
+    for step in steps:
+        if step.phase is plan.Phase.SETTINGS and step.host in running:
+            actions.setdefault(step.host, []).append(step.action)
+    first_hosts = [host for host in actions if host not in serving] or list(actions)[-1:]
+    phases = {host: Phase.WATCH if host in first_hosts else Phase.WATCH_LATER for host in actions}
+    return [
+        plan_watch(Step(phase, host, ", ".join(actions[host])), settle_s=2 * PATIENCE_S, expected={}, phase=phase)
+        for host, phase in phases.items()
+    ]
 
 
 def plan_reopening(host: str, difference: Difference, saved: SavedSettings) -> Iterator[Step]:

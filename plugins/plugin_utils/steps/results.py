@@ -181,6 +181,8 @@ class PlanResult(TaskResult, total=False):
     retests_after_settings: bool
     #: whether ports, kernel settings or the like change
     prepares: bool
+    #: the hosts that get them only after the others have been judged
+    later_hosts: list[str]
     changes: bool
     #: whether the run ends with the health check
     checks: bool

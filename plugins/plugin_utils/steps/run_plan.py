@@ -10,8 +10,9 @@ from functools import partial
 from ansible.utils.display import Display
 
 from ...module_utils.catalogue.output import format_findings
+from ...module_utils.node import way_back
 from ...module_utils.pipeline.errors import format_list
-from ...module_utils.pipeline.plan import Row, format_rows, list_rows, merge_rows
+from ...module_utils.pipeline.plan import Row, Step, format_rows, list_rows, merge_rows
 from ...module_utils.pipeline.planning.assessment import Decision
 from ...module_utils.pipeline.planning.baseline import HEALTHY, Baseline, take_baseline
 from ...module_utils.pipeline.planning.vips import qualify_summary
@@ -91,7 +92,7 @@ class RunPlan:
         names = sorted({name for result in results for name in result.get("other_variables", ())})
         return f"This role does not read: {', '.join(names)}." if names else ""
 
-    def describe(self, *, has_postponed_checks: bool) -> PlanResult:
+    def describe(self, *, has_postponed_checks: bool, is_watched: bool) -> PlanResult:
         """Return the plan for the task files. In check mode they have nothing to do."""
         action = self._action
         plan = self._decision.plan
@@ -120,6 +121,7 @@ class RunPlan:
         steps = [*plan.steps, *self._settings.plan.steps]
         if not is_configuring:
             steps = [*plan.install_steps, *self._settings.plan.install_steps]
+        watches = self._plan_watches() if is_watched else []
         footprints = list_footprints(action, self._cluster) if is_busy else {}
         has_steps = bool(self.install_rows) or (is_configuring and self.has_work)
         return {
@@ -128,7 +130,8 @@ class RunPlan:
             "has_steps": has_steps and not is_recorded(footprints, self._history.last_plan.get("footprints", {})),
             "footprints": footprints,
             "warned": [finding.name for finding in self._decision.list_risks()],
-            **hand_over_steps(steps, action.hosts),
+            **hand_over_steps([*steps, *watches], action.hosts),
+            "later_hosts": [step.host for step in watches if step.phase is way_back.Phase.WATCH_LATER],
             "checks_node": is_configuring and self._settings.plan.ends_with_health,
             "installs": bool(plan.install_steps),
             "retests_after_packages": bool(plan.package_steps),
@@ -139,6 +142,11 @@ class RunPlan:
             "changes": is_configuring and self._changes,
             "checks": is_configuring and (must_fail or (plan.ends_with_health and is_busy)),
         }
+
+    def _plan_watches(self) -> list[Step]:
+        running = {host: state for host, state in self._cluster.states.items() if state["running"]}
+        serving = [host for host, state in running.items() if self._action.system.list_served(state)]
+        return way_back.plan_watches(self._settings.plan.steps, running, serving)
 
     def _take_baseline(self) -> Baseline:
         if self._action.is_own_playbook:

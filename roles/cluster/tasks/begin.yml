@@ -22,7 +22,7 @@
     system: "{{ __cluster_stage.system }}"
     footprint: "{{ __cluster_plan.footprints[inventory_hostname] }}"
   any_errors_fatal: true
-  when: __cluster_plan.has_steps and not __cluster_plan.is_check_mode
+  when: not __cluster_plan.is_check_mode and __cluster_plan.has_steps
 
 - name: Save the former state, or remove that of a change that is over
   steadfast.ha.cluster_checkpoint:

@@ -19,12 +19,23 @@
   block:
     - name: Set names, firewall, clock, kernel, watchdog and SELinux, as far as the plan names them
       ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/configure_node.yml"
+      when: inventory_hostname not in __cluster_plan.later_hosts
 
     - name: Watch what the settings have done
       ansible.builtin.include_tasks: ../../cluster/tasks/watch.yml
       vars:
         cluster_watched: watch_settings
-      when: __cluster_plan.is_watched
+      when: "'watch_settings' in __cluster_plan.phases"
+
+    - name: Make the same settings on the nodes that serve
+      ansible.builtin.include_tasks: ../../cluster/tasks/configure_node.yml
+      when: inventory_hostname in __cluster_plan.later_hosts
+
+    - name: Watch what they have done there
+      ansible.builtin.include_tasks: ../../cluster/tasks/watch.yml
+      vars:
+        cluster_watched: watch_later_settings
+      when: "'watch_later_settings' in __cluster_plan.phases"
 
     - name: Check that these settings are in force
       ansible.builtin.include_tasks: ../../cluster/tasks/check_node.yml

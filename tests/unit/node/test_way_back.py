@@ -8,8 +8,9 @@ from typing import Any
 
 import node_platforms
 import pytest
-from module_utils.node import layout, way_back
+from module_utils.node import layout, plan, way_back
 from module_utils.pipeline.errors import ValidationError
+from module_utils.pipeline.plan import Step
 from node_plans import make_plan, run_steps, simulate_run
 from role_tasks import list_node_tasks
 
@@ -52,7 +53,7 @@ def test_only_a_change_that_could_cut_ansible_off_has_a_timer() -> None:
     changes = [open_port(OFFICE, 22), {"sysctl": {"net.ipv4.conf.all.arp_ignore": "8"}}]
     changes += [open_port(EVERYONE), {"sysctl": {"vm.swappiness": "1"}}]
     runs = [run_steps(state, **variables) for variables in changes]
-    assert [list(configs["a"]["timers"]) for _plan, configs in runs] == [["first"], ["first"], [], []]
+    assert [list(configs["a"]["timers"]) for _steps, configs in runs] == [["first"], ["first"], [], []]
     assert ["sysctl", "--write", "net.ipv4.conf.all.arp_ignore=0"] in runs[1][1]["a"]["timers"]["first"]["guard"][
         "back"
     ]
@@ -72,3 +73,11 @@ def test_the_way_back_reopens_the_firewall_first_and_restores_it_last() -> None:
     assert restoring.arguments["commands"] == [
         ["systemctl", verb, layout.FIREWALL_UNIT] for verb in ("enable", "restart")
     ]
+
+
+@pytest.mark.parametrize(("serving", "first"), [("a", "bc"), ("abc", "c")])
+def test_the_settings_go_to_the_standbys_first_or_to_one_node(serving: str, first: str) -> None:
+    steps = [Step(plan.Phase.SETTINGS, host, "set kernel settings") for host in "abcd"]
+    watches = way_back.plan_watches(steps, "abc", serving)
+    assert [step.host for step in watches] == list("abc")
+    assert [step.host for step in watches if step.phase is way_back.Phase.WATCH] == list(first)

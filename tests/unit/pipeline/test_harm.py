@@ -75,7 +75,7 @@ def test_a_move_gives_the_checks_their_time_again_and_the_third_one_is_flapping(
     assert watch(*(look(time, moves=True) for time in (7, 14, 21))).reasons == ["192.0.2.10 has moved 3 times"]
 
 
-@pytest.mark.parametrize("fields", [{"errors": [NO_STANDBY]}, {"problems": {"n2": ["in state fault"]}}])
+@pytest.mark.parametrize("fields", [{"errors": [NO_STANDBY]}, {"problems": {"n1": ["in state fault"]}}])
 def test_a_standby_that_cannot_take_over_is_harm_when_it_has_had_its_time(fields: Any) -> None:
     assert watch(look(59, **fields)).verdict == "again"
     harm = watch(look(60, **fields))
@@ -94,7 +94,7 @@ def test_a_long_wait_has_few_rounds() -> None:
 
 def test_what_was_wrong_before_is_no_harm() -> None:
     assert watch(look(8, errors=[NO_STANDBY]), before=observe(STATES, None, [NO_STANDBY])).verdict == "good"
-    assert watch(look(60, problems={"n2": ["an old one"]})).verdict == "unsettled"
+    assert watch(look(60, problems={"n2": ["another one"]})).verdict == "unsettled"
 
 
 def test_a_lost_node_stops_the_change_at_once() -> None:

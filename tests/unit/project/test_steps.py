@@ -15,6 +15,7 @@ from functools import cache
 import pytest
 import yaml
 from module_utils.node.plan import Phase as NodePhase
+from module_utils.node.way_back import Phase as SettingsPhase
 from module_utils.pipeline.phases import SharedPhase
 from module_utils.pipeline.plan import Plan
 from role_tasks import OWN_STEP, ROLES, Task, list_chains, list_tasks
@@ -110,7 +111,7 @@ def test_the_task_files_name_each_phase_and_no_other(system: str) -> None:
         str([task.conditions, task.keys]).replace("\\'", "'") for chain in list_all_chains(system) for task in chain
     }
     named = {first or second for text in texts for first, second in ANY_PHASE.findall(text)}
-    assert named - {phase.key for phase in (*SharedPhase, *NodePhase)} == {phase.key for phase in own}
+    assert named - {phase.key for phase in (*SharedPhase, *NodePhase, *SettingsPhase)} == {phase.key for phase in own}
 
 
 @pytest.mark.parametrize("system", SYSTEMS)

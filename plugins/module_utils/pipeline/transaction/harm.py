@@ -21,7 +21,7 @@ _FLAPPING_MOVES = 3
 #: the shortest round that waits for something, in seconds
 _ROUND_S = 2
 
-#: unsettled: a node has problems, but only those that it had before the run
+#: unsettled: a node has problems, and had some before the run
 Verdict = Literal["good", "again", "harm", "unsettled"]
 
 
@@ -110,7 +110,8 @@ def judge_round(before: Observation, limits: Limits, seen: Round, earlier: Optio
         return Judgement("good" if seen.ended >= progress["until"] else "again", progress)
     if has_outage or seen.ended < max(progress["until"], progress["began"] + limits.settle_s):
         return Judgement("again", progress, reasons, has_outage)
-    are_old = all(set(entries) <= set(before["problems"].get(host, ())) for host, entries in problems.items())
+    # Their words may differ: a repair may have got half way.
+    are_old = all(before["problems"].get(host) for host in problems)
     return Judgement("unsettled" if are_old and not errors else "harm", progress, reasons)
 
 
