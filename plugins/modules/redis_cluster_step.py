@@ -17,14 +17,19 @@ options:
   step:
     description: The step to run.
     type: str
-    choices: [validate, apply, restart, retire, snapshot, copy_data, take_over, switch_tls]
+    choices:
+      [validate, try, apply, restart, retire, snapshot, copy_data, take_over, switch_tls, restore_settings, promote,
+       restart_former]
     default: validate
-  config: {description: The result of the step render., type: dict, required: true}
+  config: {description: The result of the step render. A way back has only its C(layout)., type: dict, required: true}
   ports: {description: The instances to change., type: list, elements: int, default: []}
   actions: {description: The planned action for each port. For V(apply)., type: dict, default: {}}
   preparations: {description: The changes to the data files of each port. For V(apply)., type: dict, default: {}}
   rollback_dir: {description: The directory for the copies of V(snapshot) and V(copy_data)., type: path}
   tls_switches: {description: The TLS settings of all instances. For V(switch_tls)., type: dict, default: {}}
+  checkpoint: {description: The name of the saved state. Empty if there is none., type: str, default: ""}
+  timeout: {description: Seconds to wait for a failover. For V(promote)., type: float, default: 60}
+  is_last_copy: {description: Whether a master may restart. For V(restart_former)., type: bool, default: false}
 """
 
 EXAMPLES = r"""
@@ -46,7 +51,7 @@ from typing import Optional
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change import apply
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.instance import change
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.instance import change, undo
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.instance.sandbox import (
     ConfigRejected,
 )
@@ -61,12 +66,21 @@ def apply_planned_action(module: NodeModule, local: LocalInstance) -> None:
     port = str(local.port)
     action = params["actions"][port]
     preparations = params["preparations"].get(port, ())
-    apply.apply_action(module.run_command, params["config"], local.port, action, preparations)
+    apply.apply_action(
+        module.run_command, params["config"], local.port, action, preparations, checkpoint=params["checkpoint"]
+    )
 
 
 def restart_instance(module: NodeModule, local: LocalInstance) -> None:
     """Restart an instance with its new files."""
-    apply.apply_action(module.run_command, module.params["config"], local.port, "restart_now")
+    params = module.params
+    apply.apply_action(module.run_command, params["config"], local.port, "restart_now", checkpoint=params["checkpoint"])
+
+
+def try_settings(module: NodeModule, local: LocalInstance) -> None:
+    """Give a running instance its new settings, and write no file."""
+    params = module.params
+    apply.apply_action(module.run_command, params["config"], local.port, "try", checkpoint=params["checkpoint"])
 
 
 def retire_instance(module: NodeModule, local: LocalInstance) -> None:
@@ -99,8 +113,26 @@ def switch_tls(module: NodeModule, local: LocalInstance) -> None:
     apply.switch_cluster_tls(module.params["config"], local, module.params["tls_switches"])
 
 
+def restore_settings(module: NodeModule, local: LocalInstance) -> None:
+    """Give a running instance the settings that it had before the change."""
+    if names := undo.restore_settings(local, module.params["checkpoint"]):
+        module.warn(f"{local.unit} keeps {', '.join(names)}, because somebody else has changed that since")
+
+
+def promote_by_vote(module: NodeModule, local: LocalInstance) -> None:
+    """Let a replica take over from its running master."""
+    undo.promote(local, module.params["timeout"])
+
+
+def restart_former(module: NodeModule, local: LocalInstance) -> None:
+    """Start or restart an instance whose former files are restored."""
+    params = module.params
+    undo.restart_with_former_files(module.run_command, local, params["checkpoint"], is_last_copy=params["is_last_copy"])
+
+
 #: step -> the function that changes one instance. It may return the path of a snapshot.
 CHANGE_STEPS: dict[str, Callable[[NodeModule, LocalInstance], Optional[str]]] = {
+    "try": try_settings,
     "apply": apply_planned_action,
     "restart": restart_instance,
     "retire": retire_instance,
@@ -108,6 +140,9 @@ CHANGE_STEPS: dict[str, Callable[[NodeModule, LocalInstance], Optional[str]]] = 
     "copy_data": copy_data,
     "take_over": promote_replica,
     "switch_tls": switch_tls,
+    "restore_settings": restore_settings,
+    "promote": promote_by_vote,
+    "restart_former": restart_former,
 }
 
 
@@ -148,6 +183,9 @@ def main() -> None:
             "preparations": {"type": "dict", "default": {}},
             "rollback_dir": {"type": "path"},
             "tls_switches": {"type": "dict", "default": {}},
+            "checkpoint": {"type": "str", "default": ""},
+            "timeout": {"type": "float", "default": 60},
+            "is_last_copy": {"type": "bool", "default": False},
         },
         supports_check_mode=True,
     )

@@ -26,6 +26,7 @@ TLS = {"tls_enabled": True, "tls_cert_file": "/c", "tls_key_file": "/k", "tls_ca
 UNCHANGED = {
     "action": "none", "reasons": [], "changes": [], "unsafe": [], "files": None, "is_volatile": False, "id": "",
     "known_address": "", "data_format": 0, "has_aof": False, "tls_switch": None, "data": None,
+    "settings": [], "revokes": False,
 }  # fmt: skip
 TEMPLATES = Path(__file__).resolve().parents[2] / "roles" / "redis_cluster" / "templates"
 

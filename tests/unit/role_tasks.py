@@ -174,6 +174,8 @@ class _Walk:
         #: turn, host and phase of each step that has a row, and of each that has reached a task
         self._printed = {(step.turn, step.host, step.phase.key) for step in steps if step.action}
         self._reached: set[tuple[Any, str, str]] = set()
+        #: the phases that watch.yml was included for
+        self._watched: set[str] = set()
         #: what runs in each turn
         self.turns: list[list[str]] = []
 
@@ -184,6 +186,7 @@ class _Walk:
             step
             for step in self._steps
             if (step.turn, step.host, step.phase.key) not in self._reached and step.phase.key not in _SHARED_PHASES
+            if step.phase.key not in self._watched
         ]
         assert not lost, f"no task carries out {lost}"
         return names
@@ -200,6 +203,7 @@ class _Walk:
                 continue
             phases = [*outer_phases, *(match[1] for match in map(OWN_STEP.fullmatch, task.conditions) if match)]
             self._check(task, running, phases)
+            self._watched.add(task.keys.get("vars", {}).get("cluster_watched", ""))
             if task.turn_file:
                 self._run_turns(task.turn_file)
                 names.append("rolling")

@@ -6,6 +6,10 @@
 - name: Check the lock
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
+- name: Try the settings that need no restart, on one shard first
+  ansible.builtin.include_tasks: trial.yml
+  when: "'try_replicas' in __cluster_plan.phases or 'try_master' in __cluster_plan.phases"
+
 - name: Take snapshots before an upgrade or a switch of TLS
   ansible.builtin.include_tasks: snapshot.yml
   when: "'snapshot' in __cluster_steps"
@@ -44,7 +48,14 @@
     config: "{{ __redis_cluster_config }}"
     actions: "{{ __cluster_steps.apply.actions }}"
     preparations: "{{ __cluster_steps.apply.preparations }}"
+    checkpoint: "{{ __cluster_plan.checkpoint }}"
   when: "'apply' in __cluster_steps"
+
+- name: Watch what the reload has done
+  ansible.builtin.include_tasks: ../../cluster/tasks/watch.yml
+  vars:
+    cluster_watched: watch_apply
+  when: "'watch_apply' in __cluster_plan.phases"
 
 # In the plan: take over without a vote.
 - name: Promote the replicas that have better data than their master

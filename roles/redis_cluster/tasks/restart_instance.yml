@@ -15,7 +15,7 @@
   when: "'fail_over' in __cluster_steps"
 
 # In the plan: take a snapshot of N keys, keep a copy.
-- name: Save an RDB snapshot before the restart of {{ __cluster_steps.restart.name }}
+- name: Save an RDB snapshot before the restart of {{ __cluster_plan.turns[__cluster_turn_number].name }}
   steadfast.ha.redis_cluster_step:
     step: snapshot
     config: "{{ __redis_cluster_config }}"
@@ -23,11 +23,12 @@
     rollback_dir: "{{ __cluster_steps.save.directory }}"
   when: "'save' in __cluster_steps"
 
-- name: Restart the Redis instance {{ __cluster_steps.restart.name }}
+- name: Restart the Redis instance {{ __cluster_plan.turns[__cluster_turn_number].name }}
   steadfast.ha.redis_cluster_step:
     step: restart
     config: "{{ __redis_cluster_config }}"
     ports: ["{{ __cluster_steps.restart.port }}"]
+    checkpoint: "{{ __cluster_plan.checkpoint }}"
   when: "'restart' in __cluster_steps"
 
 - name: Wait until the cluster is healthy
@@ -52,5 +53,5 @@
   when:
     - "'fail_back' in __cluster_steps"
     - __cluster_turn_result.msg is undefined
-    - __redis_cluster_failover is changed  # noqa: no-handler - it has to happen within this turn
+    - __redis_cluster_failover is changed or __cluster_steps.fail_back.is_tried  # noqa: no-handler - it has to happen within this turn
   failed_when: __redis_cluster_failback is failed and __cluster_steps.fail_back.is_required | bool

@@ -13,6 +13,7 @@ from .change.check import check_configs
 from .change.plan import plan_change
 from .change.planned import list_planned_members
 from .change.refusals import GATES
+from .change.transaction import TRANSACTION
 from .config import render
 from .config.facts import Place
 from .config.hosts import describe_cluster, find_stopped_members, list_drained, list_served
@@ -81,6 +82,7 @@ REDIS_CLUSTER: System[Params, State, Values, NodeConfig, Validation] = System(
     check_configs=check_configs,
     plan_change=plan_change,
     describe_footprint=describe_footprint,
+    transaction=TRANSACTION,
     rules=RULES,
     gates=GATES,
     list_members=list_members,

@@ -154,6 +154,8 @@ class InstanceState(TypedDict):
     is_foreign: bool
     #: such as 'redis 7.0.15'; empty unless it runs
     server: str
+    #: It is another one after each start. Empty unless it runs.
+    run_id: str
     tls_port: int
     #: its id in the cluster, or ''
     id: str
@@ -368,6 +370,10 @@ class InstanceValidation(TypedDict):
     reasons: list[str]
     #: the directives, the settings of the unit, and the keys of ``effects.OTHER_CHANGES`` that change
     changes: list[str]
+    #: those of them that CONFIG SET changes
+    settings: list[str]
+    #: whether a password or a user that works now would not
+    revokes: bool
     #: what gates object to
     unsafe: list[FindingData]
     #: with those that they include; None if the node has not read them
@@ -402,6 +408,8 @@ class Preview(TypedDict):
     #: the steps that move slots, and the running members that are removed although they are not named as leaving
     moves: list[str]
     removed: list[str]
+    #: the steps that no run takes back
+    final_steps: list[str]
     #: what the steps need, and the ``maxmemory`` of each running instance
     needs: list[MemoryNeed]
     limits: dict[str, int]

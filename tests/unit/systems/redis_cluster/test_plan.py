@@ -32,8 +32,8 @@ from role_tasks import ROLES, list_install_tasks, list_tasks, list_turn_tasks
 
 COPY_DATA = "Back up the data that instances would lose when they start"
 APPLY = "Write the files, start the new instances, and reload the others"
-SAVE_SNAPSHOT = "Save an RDB snapshot before the restart of {{ __cluster_steps.restart.name }}"
-RESTART_INSTANCE = "Restart the Redis instance {{ __cluster_steps.restart.name }}"
+SAVE_SNAPSHOT = "Save an RDB snapshot before the restart of {{ __cluster_plan.turns[__cluster_turn_number].name }}"
+RESTART_INSTANCE = "Restart the Redis instance {{ __cluster_plan.turns[__cluster_turn_number].name }}"
 RESTART = {"action": "restart"}
 MOVE = {"accept": ["data-move"]}
 RUNNING = {**create_stopped_instance(), "running": True, "stopped": False, "server": "redis 7.0.15", "replicas": 1}
@@ -73,6 +73,7 @@ def make_plan(
                 **UNCHANGED,
                 "id": host + port,
                 "is_master": port == "7000",
+                "shard_id": (host if port == "7000" else HOSTS[HOSTS.index(host) - 1]) + "7000",
                 "slots": 1,
                 **({} if f"{host}:{port}" in done else dict(instance_changes)),
             }
@@ -132,11 +133,76 @@ def test_starts_and_repairs_are_not_refused_in_an_outage() -> None:
 
 def test_a_restart_has_one_turn_for_each_instance_and_replicas_come_first() -> None:
     result = make_plan(RESTART)
-    assert list_tasks("redis_cluster", result) == [APPLY, "change_topology", "rolling"]
+    assert list_tasks("redis_cluster", result) == ["rolling"]
     assert list_turns(result) == [f"{host}:{port}" for port in ("7001", "7000") for host in HOSTS]
     assert set(map(tuple, list_turn_tasks("redis_cluster", result))) == {
         (FAIL_OVER, RESTART_INSTANCE, "wait_healthy", FAIL_BACK)
     }
+
+
+def list_judged(plan: Plan) -> list[str]:
+    """Return the phases and instances of the steps, as far as they matter for the order of the watches."""
+    return [f"{step.phase.key} {step.subject}" for step in plan.steps if step.phase.key not in ("wait", "topology")]
+
+
+def test_a_live_setting_goes_to_a_replica_then_to_its_master_and_then_to_the_others() -> None:
+    plan = make_plan({"action": "reload", "changes": ["hz"], "settings": ["hz"]})
+    assert [step.split(";")[0] for step in list_judged(plan)[:9]] == [
+        "try_replicas n2:7001",
+        "watch_replicas n2:7001",
+        "try_master n1:7000",
+        "watch_master n1:7000",
+        *(f"try_others {name}" for name in ("n1:7001", "n2:7000", "n3:7000", "n3:7001")),
+        "watch_others n1:7001",
+    ]
+    assert list_tasks("redis_cluster", plan) == ["trial", APPLY, "change_topology"]
+
+
+@pytest.mark.parametrize("name", ["masterauth", "tls-ca-cert-file", "appendonly"])
+def test_what_the_members_have_to_share_goes_to_all_at_once_and_is_watched(name: str) -> None:
+    plan = make_plan({"action": "reload", "changes": [name], "settings": [name]})
+    assert list_tasks("redis_cluster", plan) == [APPLY, "watch", "change_topology"]
+
+
+def test_a_new_password_comes_after_the_trial() -> None:
+    changes = {"action": "reload", "changes": ["hz", "masterauth", "users"], "settings": ["hz", "masterauth"]}
+    plan = make_plan(changes, node={"writes_password": True})
+    assert list_tasks("redis_cluster", plan)[:4] == ["trial", "Write the password file", APPLY, "watch"]
+
+
+def test_an_outage_is_repaired_without_a_trial() -> None:
+    plan = make_plan({"action": "reload", "changes": ["hz"], "settings": ["hz"]}, problems=["down"])
+    assert list_tasks("redis_cluster", plan) == [APPLY, "change_topology"]
+
+
+@pytest.mark.parametrize(("name", "seconds"), [("hz", 0), ("cluster-announce-bus-port", 6)])
+def test_a_setting_of_the_bus_is_watched_for_a_node_timeout(name: str, seconds: int) -> None:
+    plan = make_plan({"action": "reload", "changes": [name], "settings": [name], "node_timeout_ms": 5000})
+    assert {step.arguments["seconds"] for step in plan.steps if "seconds" in step.arguments} == {seconds}
+
+
+def test_the_first_master_with_the_change_is_watched_before_its_predecessor_restarts() -> None:
+    steps = list_judged(make_plan({**RESTART, "changes": ["databases"]}))
+    assert [step.split()[0] for step in steps if step.endswith("n1:7000")] == [
+        *("fail_over", "watch"),
+        *("fail_over", "restart", "fail_back", "watch"),
+    ]
+    assert steps.count("watch n2:7000") == steps.count("watch n1:7001") == 1
+
+
+@pytest.mark.parametrize(
+    ("arguments", "phases"),
+    [
+        ({"instance_changes": {"action": "reload", "changes": ["users"]}}, set()),
+        ({"instance_changes": {"action": "reload", "changes": ["users"], "revokes": True}}, {"apply"}),
+        ({"instance_changes": {**RESTART, "changes": ["program"]}}, {"fail_over", "restart", "fail_back"}),
+        ({"preview": {"steps": ["meet"]}}, set()),
+        ({"preview": {"steps": ["move"], "final_steps": ["move"]}}, {"topology"}),
+        ({"node": {"other_instances": {"7002": RUNNING}}, "leaving_ports": [7002]}, {"retire"}),
+    ],
+)
+def test_the_plan_marks_what_cannot_be_undone(arguments: Any, phases: set[str]) -> None:
+    assert {step.phase.key for step in make_plan(**arguments).steps if step.is_final} == phases
 
 
 def test_another_flavour_starts_with_snapshots() -> None:
@@ -172,7 +238,8 @@ def test_each_row_is_found_in_the_task_files() -> None:
     """So one search leads from a printed plan to its tasks."""
     text = "".join(path.read_text() for path in (ROLES / "redis_cluster/tasks").glob("*.yml")).lower()
     node = {"writes_password": True, "support_files": ["/etc/a"]}
-    plans = [make_plan(RESTART, "valkey", node=node), make_plan({"action": "reload"}), make_plan({"action": "start"})]
+    live = {"action": "reload", "settings": ["hz"]}
+    plans = [make_plan(RESTART, "valkey", node=node), make_plan(live), make_plan({"action": "start"})]
     actions = {row.action for plan in plans for row in (*plan.install_rows, *plan.rows)}
     assert len(actions) > 8
     assert [action for action in actions if action.lower() not in text] == []

@@ -28,14 +28,21 @@ from .instance.tls import switch_tls
 
 
 def apply_action(
-    run: Run, node: NodeConfig, port: int, action: str, preparations: Collection[Preparation] = ()
+    run: Run,
+    node: NodeConfig,
+    port: int,
+    action: str,
+    preparations: Collection[Preparation] = (),
+    *,
+    checkpoint: str = "",
 ) -> None:
     """Carry out one action of the plan on one instance. Raises HostError, ConfigRejected, CommandError, OSError.
 
     ``restart`` only sets what the running instance accepts. ``restart_now`` follows in its turn, and restarts it.
+    ``try`` sets what a trial may set.
     """
     instance = _find_instance(node, port)
-    change = InstanceChange(run, node, instance)
+    change = InstanceChange(run, node, instance, checkpoint)
     if action.startswith("restart") and (former := find_former(run, node, port)):
         if action == "restart_now":
             adopt_instance(run, node, instance, former)
@@ -53,7 +60,7 @@ def apply_action(
         change.write_files()
     else:
         tested = run_test_server(node["server"]["binary"], node["server"]["user"], load_rendered_files(instance))
-        (change.restart if action == "restart_now" else change.reload)(tested)
+        {"restart_now": change.restart, "try": change.try_settings}.get(action, change.reload)(tested)
 
 
 def find_former(run: Run, node: NodeConfig, port: int) -> FoundInstance | None:

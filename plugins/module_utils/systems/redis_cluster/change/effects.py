@@ -72,3 +72,8 @@ def describe_effects(changes: Sequence[str]) -> list[str]:
 def describe_step_effect(step: steps.Step) -> str:
     """Return what clients notice of a step of the topology."""
     return _STEP_EFFECTS.get(type(step), "nothing")
+
+
+def is_final(step: steps.Step) -> bool:
+    """Return whether a step of the topology moves or deletes keys, or removes a member."""
+    return isinstance(step, (steps.Move, steps.Merge, steps.Flush, steps.AcceptLoss, steps.Forget))

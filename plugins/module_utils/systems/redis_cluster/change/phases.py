@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import TypedDict
 
 from ....pipeline.plan import BasePhase
-from ..types import Preparation, TlsSwitch
+from ..types import Layout, Preparation, TlsSwitch
 
 
 class Phase(BasePhase):
@@ -24,11 +24,20 @@ class Phase(BasePhase):
     MARK_BEFORE = "mark_before"
     ROTATION = "rotation"
 
+    # The trial of live settings.
+    TRY_REPLICAS = "try_replicas"
+    WATCH_REPLICAS = "watch_replicas"
+    TRY_MASTER = "try_master"
+    WATCH_MASTER = "watch_master"
+    TRY_OTHERS = "try_others"
+    WATCH_OTHERS = "watch_others"
+
     SNAPSHOT = "snapshot"
     PASSWORD = "password"  # noqa: S105 - the name of a phase
     SWITCH_TLS = "switch_tls"
     COPY_DATA = "copy_data"
     APPLY = "apply"
+    WATCH_APPLY = "watch_apply"
     TAKE_OVER = "take_over"
     #: the instances that wait until the replicas have taken over
     APPLY_LATER = "apply_later"
@@ -49,6 +58,11 @@ class Phase(BasePhase):
     MARK_AFTER = "mark_after"
     BACKUP = "backup"
     RESTORE = "restore"
+
+    # The way back.
+    RESTORE_SETTINGS = "restore_settings"
+    PROMOTE = "promote"
+    RESTART_FORMER = "restart_former"
 
 
 class Build(TypedDict):
@@ -120,6 +134,8 @@ class Failover(TypedDict):
     name: str
     #: whether the run stops if that fails
     is_required: bool
+    #: whether it has handed over in a turn before that of its restart
+    is_tried: bool
 
 
 class Restart(TypedDict):
@@ -127,6 +143,17 @@ class Restart(TypedDict):
 
     name: str
     port: int
+
+
+class Undo(TypedDict):
+    """The instances of a step of the way back."""
+
+    layout: Layout
+    ports: list[int]
+    #: for a failover, in seconds
+    timeout: float
+    #: whether it may restart although it is a master
+    is_last_copy: bool
 
 
 class Spread(TypedDict):

@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Plans the change of the whole cluster. Pure.
 
-Order: install, snapshots, TLS switch, starts and reloads, topology, rolling restart, stop of former members, spread.
+Order: install, trial of live settings, snapshots, TLS switch, starts and reloads, topology, rolling restart, stop of
+former members, spread.
 No gate stands before starts and repairs, so that a run can end an outage.
 """
 
@@ -16,6 +17,7 @@ from ....pipeline.endings import refuse_endings
 from ....pipeline.errors import shorten_reasons
 from ....pipeline.phases import RemoveSecrets, SharedPhase, Wait
 from ....pipeline.plan import IF_NEEDED, BasePhase, Plan, Row, Step, Turn, add_packages
+from ....pipeline.transaction.interface import PATIENCE_S, plan_watch
 from ....pipeline.types import Arguments
 from ..config.module_options import Connection
 from ..config.passwords import ADVISE_REVOKE, NO_PASSWORD
@@ -39,6 +41,7 @@ from .gates import (
 from .instance.formats import identify_format
 from .phases import Apply, Build, Failover, Instances, Phase, Restart, Spread, SupportFiles, SwitchTls, Topology
 from .starts import TAKE_OVER, StartPlan
+from .trial import SETTLE_S, list_tried, plan_trial
 
 _REPAIR = Row("cluster", "repair", IF_NEEDED)
 
@@ -66,19 +69,28 @@ def plan_change(cluster: RedisCluster) -> Plan:
     is_known = not any(instance.validation["tls_switch"] or instance.starts_with_data for instance in instances)
     topology = describe_topology(cluster, preview["losses"] if is_known else [], tolerates_failure=is_forced)
     snapshots, report = _plan_snapshots(cluster, instances)
+    trial = list(plan_trial(instances)) if _has_time_for_trial(cluster, instances) else []
+    applied = list(_plan_starts_and_reloads(cluster, instances, starts, topology, has_trial=bool(trial)))
     steps = [
+        *trial,
         *snapshots,
         *_plan_password(cluster),
         *_plan_tls_switch(instances),
-        *_plan_starts_and_reloads(cluster, instances, starts, topology),
+        *applied,
+        *_plan_watch_of_reloads(instances, applied),
     ]
     retirements = list(_plan_retirements(cluster))
     if params["mode"] == "cluster":
         rows = _describe_preview(preview) if is_known else [_REPAIR]
         if not rows and (steps or retirements or preview["errors"] or not is_healthy):
             rows = [_REPAIR]
-        steps += [make_step(Phase.TOPOLOGY, get_coordinator(cluster).host, row, topology) for row in rows]
-    steps += [step for instance in restarts for step in _plan_turn(cluster, instance, is_forced=is_forced)]
+        for row in rows:
+            step = make_step(Phase.TOPOLOGY, get_coordinator(cluster).host, row, topology)
+            steps.append(replace(step, is_final=row.reason in preview["final_steps"]))
+    first_master = next((instance for instance in restarts if instance.state["is_master"]), None)
+    for instance in restarts:
+        is_trial = instance is first_master and bool(instance.validation["changes"])
+        steps += _plan_turn(cluster, instance, is_forced=is_forced, is_trial=is_trial)
     steps += [*retirements, *_plan_spread(cluster, instances)]
     if steps:
         findings += ask_for_repairs(params)
@@ -128,6 +140,29 @@ def _check_endings(cluster: RedisCluster) -> list[Finding]:
         and cluster.nodes[host].state["other_instances"][str(port)]["running"]
     ]
     return refuse_endings("redis_cluster_leaving", names)
+
+
+def _has_time_for_trial(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> bool:
+    """A repair comes first. During a switch of TLS, the members have to agree."""
+    is_down = any(finding.rule == "cluster-down" for finding in list_cluster_findings(cluster.states))
+    return not (is_down or any(entry.starts_with_data or entry.validation["tls_switch"] for entry in instances))
+
+
+def _plan_watch_of_reloads(instances: Sequence[PlannedInstance], applied: Sequence[Step]) -> Iterator[Step]:
+    """Yield a watch for what no trial has set. An instance that has just started may need the repair first."""
+    if any(instance.action == "start" or instance.validation["tls_switch"] for instance in instances):
+        return
+    names = [instance.name for instance in instances if _list_untried(instance, has_trial=True)]
+    if names and applied:
+        step = replace(applied[0], subject=shorten_reasons(names))
+        yield plan_watch(step, settle_s=SETTLE_S, phase=Phase.WATCH_APPLY)
+
+
+def _list_untried(instance: PlannedInstance, *, has_trial: bool) -> list[str]:
+    """Return what a running instance takes at once, and not in the trial."""
+    validation = instance.validation
+    names = [*validation["settings"], *(name for name in validation["changes"] if name in ("users", "masterauth"))]
+    return [name for name in names if not (has_trial and name in list_tried(instance))]
 
 
 def _is_new(state: State) -> bool:
@@ -247,11 +282,17 @@ def _plan_tls_switch(instances: Sequence[PlannedInstance]) -> Iterator[Step]:
     closed = ", ".join(sorted({port for switch in switches.values() for port in switch["closed_ports"]}))
     notice = f"port {closed} stops accepting its present protocol" if closed else "nothing"
     row = Row("all", "switch TLS, all at once", "the cluster bus has one protocol", notice)
-    yield make_step(Phase.SWITCH_TLS, first.host, row, SwitchTls(port=first.port, switches=switches))
+    step = make_step(Phase.SWITCH_TLS, first.host, row, SwitchTls(port=first.port, switches=switches))
+    yield replace(step, is_final=True)
 
 
 def _plan_starts_and_reloads(
-    cluster: RedisCluster, instances: Sequence[PlannedInstance], starts: StartPlan, topology: Topology
+    cluster: RedisCluster,
+    instances: Sequence[PlannedInstance],
+    starts: StartPlan,
+    topology: Topology,
+    *,
+    has_trial: bool,
 ) -> Iterator[Step]:
     """Yield the data copies, starts, reloads and takeovers that come before the rolling restart."""
     by_name = {instance.name: instance for instance in instances}
@@ -268,7 +309,7 @@ def _plan_starts_and_reloads(
             arguments["actions"][port] = "reset" if instance.name in clones else instance.action
             arguments["preparations"][port] = starts.preparations.get(instance.name, [])
         phase = Phase.APPLY_LATER if instance.name in starts.deferred else Phase.APPLY
-        return make_step(phase, instance.host, row, arguments)
+        return replace(make_step(phase, instance.host, row, arguments), is_final=instance.validation["revokes"])
 
     directory = f"{cluster.nodes[cluster.shared_params['host']].values['rollback_dir']}-discarded"
     for name in sorted(starts.backed_up):
@@ -289,8 +330,10 @@ def _plan_starts_and_reloads(
         if instance.action not in ("none", "restart"):
             yield apply(instance, Row(instance.name, instance.action, instance.reason, _describe_effects(instance)))
     # An instance that restarts later gets its new settings now, such as the password for its master.
+    # Without such a setting its files stay until its turn, so that a reboot does not bring them into force.
     for instance in instances:
-        if instance.action == "restart":
+        is_due = instance.validation["tls_switch"] or _list_untried(instance, has_trial=has_trial)
+        if instance.action == "restart" and is_due:
             yield apply(instance, Row("cluster", "prepare the restarts", "some new settings are needed before them"))
 
 
@@ -327,25 +370,39 @@ def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Row:
     )
 
 
-def _plan_turn(cluster: RedisCluster, instance: PlannedInstance, *, is_forced: bool) -> Iterator[Step]:
-    """Yield the turn of one instance in the rolling restart: fail over, restart, wait, fail back."""
+def _plan_turn(cluster: RedisCluster, instance: PlannedInstance, *, is_forced: bool, is_trial: bool) -> Iterator[Step]:
+    """Yield the turn of one instance in the rolling restart: fail over, restart, wait, fail back.
+
+    ``is_trial``: its replica is the first master with the change. That is watched while this one could take over again.
+    """
     host = instance.host
     values = cluster.nodes[host].values
     turn = Turn(instance.name)
+    row = _describe_restart(cluster, instance)
+    restart = make_step(Phase.RESTART, host, row, Restart(name=instance.name, port=instance.port), turn)
+    restart = replace(restart, is_final="program" in instance.validation["changes"])
+    # Also a replica: it may have become a master since the plan.
+    fails_over = has_failover(cluster.shared_params)
+    is_required = not (is_forced or explain_missing_successor(cluster, instance))
+    failover = Failover(name=instance.name, is_required=is_required, is_tried=is_trial and fails_over and is_required)
+    if failover["is_tried"]:
+        trial = replace(restart, phase=Phase.FAIL_OVER, arguments=failover, turn=Turn(instance.name))
+        yield from (trial, plan_watch(trial, settle_s=SETTLE_S))
     if needs_snapshot(cluster, instance):
         snapshot = Instances(ports=[instance.port], directory=f"{values['rollback_dir']}-restart")
         yield make_step(Phase.SAVE, host, _describe_snapshot(instance, snapshot["directory"]), snapshot, turn)
-    row = _describe_restart(cluster, instance)
-    failover = Failover(name=instance.name, is_required=not (is_forced or explain_missing_successor(cluster, instance)))
-    # Also a replica: it may have become a master since the plan.
-    fails_over = has_failover(cluster.shared_params)
     if fails_over:
-        yield make_step(Phase.FAIL_OVER, host, row, failover, turn)
-    yield make_step(Phase.RESTART, host, row, Restart(name=instance.name, port=instance.port), turn)
-    wait = Wait(expected={**values["connection"], "ports": [instance.port], "write_test": False})
-    yield Step(Phase.SETTLE if is_forced else SharedPhase.WAIT, host, arguments=wait, turn=turn)
+        yield replace(restart, phase=Phase.FAIL_OVER, arguments=failover)
+    yield restart
+    if is_forced or fails_over:
+        wait = Wait(expected={**values["connection"], "ports": [instance.port], "write_test": False})
+        yield Step(Phase.SETTLE if is_forced else SharedPhase.WAIT, host, arguments=wait, turn=turn)
     if fails_over:
-        yield make_step(Phase.FAIL_BACK, host, row, failover, turn)
+        yield replace(restart, phase=Phase.FAIL_BACK, arguments=failover)
+    if not is_forced:
+        # The members accept a master that has failed only after two node timeouts.
+        patience_s = 0 if fails_over else PATIENCE_S + 2 * instance.state["node_timeout_ms"] / 1000
+        yield plan_watch(restart, patience_s=patience_s)
 
 
 def _plan_retirements(cluster: RedisCluster) -> Iterator[Step]:
@@ -354,7 +411,7 @@ def _plan_retirements(cluster: RedisCluster) -> Iterator[Step]:
     for host, ports in retired.items():
         for port in ports:
             row = Row(f"{host}:{port}", "stop", "it leaves", "its connections end")
-            yield make_step(Phase.RETIRE, host, row, Instances(ports=[port]))
+            yield replace(make_step(Phase.RETIRE, host, row, Instances(ports=[port])), is_final=True)
     for host, node in cluster.nodes.items():
         if retired[host] and not node.config["instances"]:
             arguments = RemoveSecrets(hosts=[host])

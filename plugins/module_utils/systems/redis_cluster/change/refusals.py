@@ -40,6 +40,7 @@ RESTART_WITHOUT_REPLICA = Gate(
     "restart-without-replica",
     "A master restarts, and no replica can take over",
     "Its slots are not served until it is back",
+    is_for_availability=True,
 )
 RESTART_WITHOUT_ANSWER = Gate(
     "restart-without-answer",
@@ -62,7 +63,14 @@ LIMIT_TOO_LOW = Gate(
 PASSWORD_LOCKS_OUT = Gate(
     "password-locks-out", "A cluster without a password gets one", "Clients that send none are refused"
 )
-USER_LOSES_RIGHTS = Gate("user-loses-rights", "An adopted user loses a password or a right", "Its clients are refused")
+USER_LOSES_RIGHTS = Gate(
+    "user-loses-rights", "A user that is adopted or in use loses a password or a right", "Its clients are refused"
+)
+CLIENTS_SHUT_OUT = Gate(
+    "clients-shut-out",
+    "A change takes away an address or a command that clients use, or asks them for a certificate",
+    "These clients are not served",
+)
 SOCKET_REMOVED = Gate(
     "socket-removed", "The Unix socket of an adopted instance is not kept", "Clients that use it are not served"
 )
@@ -141,6 +149,7 @@ GATES = (
     LIMIT_TOO_LOW,
     PASSWORD_LOCKS_OUT,
     USER_LOSES_RIGHTS,
+    CLIENTS_SHUT_OUT,
     SOCKET_REMOVED,
     TLS_LOCKS_OUT,
     TLS_PORT_CLOSED,

@@ -42,6 +42,7 @@ def create_stopped_instance(node_id: str = "") -> InstanceState:
         is_stopped_by_hand=False,
         is_foreign=False,
         server="",
+        run_id="",
         tls_port=0,
         id=node_id,
         peers=[],
@@ -216,6 +217,7 @@ def _add_role(state: InstanceState, lines: Sequence[NodeLine]) -> None:
 
 def _add_info(state: InstanceState, info: Mapping[str, str]) -> None:
     state["server"] = f"{info.get('server_name', 'redis')} {info.get('valkey_version') or info['redis_version']}"
+    state["run_id"] = info.get("run_id", "")
     state["is_master"] = info["role"] == "master"
     state["is_linked"] = info.get("master_link_status") != "down"
     state["replicas"] = int(info["connected_slaves"])

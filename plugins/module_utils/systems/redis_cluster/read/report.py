@@ -137,7 +137,7 @@ def check_writes(topology: Topology, credentials: Credentials) -> list[Finding]:
         except Unreachable as error:
             errors[master.name] = f"clients cannot reach {master.name} at the address that it announces: {error}"
         except CommandError as error:
-            errors[master.name] = f"{master.name} does not take a write: {error}"
+            errors[master.name] = f"{master.name} does not take a write: {str(error).rstrip('.')}"
     return [Finding("", text, subject=name, rule="write-fails") for name, text in errors.items()]
 
 

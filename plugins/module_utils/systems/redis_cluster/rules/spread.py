@@ -273,9 +273,13 @@ def _check_blocked_writes(facts: RedisFacts) -> Iterator[Finding]:
         needed = files["settings"]["min-replicas-to-write"]
         count = design["replicas"] if design else counts.get(member.label)
         if count is not None and needed.isdecimal() and int(needed) >= max(1, count):
-            text = f"with min-replicas-to-write {needed} and {count} replica(s), writes fail after a failover"
+            is_never_met = bool(design) and files["is_member"] and int(needed) > count
+            effect = "each write fails" if is_never_met else "writes fail after a failover"
+            text = f"with min-replicas-to-write {needed} and {count} replica(s), {effect}"
             location = files["locations"]["min-replicas-to-write"]
             finding = Finding(member.host, text, location, member.instance, member.instance)
+            if is_never_met:
+                finding = replace(finding, refusal="new")
             is_short = int(needed) > in_sync.get(member.label, count)
             yield replace(finding, critical_hosts=[member.host], may_stop_clients=is_short)
 

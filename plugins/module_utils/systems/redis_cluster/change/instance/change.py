@@ -12,7 +12,7 @@ import grp
 import os
 import pwd
 import time
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from typing import Optional
 
 from .....host.accounts import acting_as
@@ -39,8 +39,9 @@ from ...read.local import LocalInstance, load_rendered_files
 from ...read.resp import Client, CommandError
 from ...types import InstanceConfig, NodeConfig, Preparation
 from ..topology.takeover import take_over
-from .compare import compare_instance, get_program_and_user
+from .compare import can_be_tried, compare_instance, get_program_and_user
 from .data import ROLLBACK_MARK, back_up_data_files, make_new_dir, prepare_files
+from .saved import SavedInstance
 
 #: How long a snapshot or the rewrite of an AOF may take.
 SAVE_SECONDS = 3600
@@ -56,9 +57,10 @@ _BACKGROUND_JOBS = ("loading", "rdb_bgsave_in_progress", "aof_rewrite_in_progres
 
 
 class InstanceChange:
-    """Starts, reloads or restarts one instance with its rendered files."""
+    """Starts, reloads or restarts one instance with its rendered files. ``checkpoint`` gets what a way back needs."""
 
-    def __init__(self, run: Run, node: NodeConfig, instance: InstanceConfig) -> None:
+    def __init__(self, run: Run, node: NodeConfig, instance: InstanceConfig, checkpoint: str = "") -> None:
+        self._saved = SavedInstance(checkpoint, instance["port"])
         self._run = run
         self._node = node
         self._instance = instance
@@ -72,17 +74,7 @@ class InstanceChange:
             systemctl(self._run, "stop", self._local.unit)
         prepare_files(self._desired.config, preparations)
         self.write_files()
-        try:
-            systemctl(self._run, "start", self._local.unit)
-        except HostError as error:
-            log = read_journal(self._run, self._local.unit)
-            if "redis-check-aof" in log or "valkey-check-aof" in log:
-                log += " Do not follow this advice yet: it deletes keys. Run the playbook redis_cluster_fix first."
-            if "matching module" in log:
-                log += f" {LOAD_MODULE}."
-            elif self._desired.config.find("loadmodule"):
-                log += _MODULE_ADVICE
-            raise HostError(f"The instance did not start: {error} End of its log: {log}") from None
+        start_unit(self._run, self._local.unit, self._desired.config)
         _remove_loaded_snapshot(self._desired.config)
 
     def copy_data(self, directory: str) -> None:
@@ -103,25 +95,26 @@ class InstanceChange:
     def restart(self, tested: Optional[ServerSettings]) -> None:
         """Restart an instance that answers. What an operator has changed in it is set again."""
         with self._local.connect() as client:
-            # An AOF that has a command under its former name cannot be loaded.
-            renamed = client.credentials.renamed
-            has_aof = _wait_until_idle(client)["aof_enabled"] == "1"
-            needs_rewrite = renamed != self._desired.config.renamed_commands
-            needs_rewrite |= has_damaged_aof(client, self._local.started.config.get("dir"))
-            if has_aof and needs_rewrite and renamed.get("BGREWRITEAOF") != "":
-                client.call("BGREWRITEAOF")
-                _wait_until_idle(client)
+            prepare_aof(client, self._local, self._desired.config)
             difference = compare_instance(self._desired, tested, self._local.read_running_state(client))
         if os.path.islink(self._instance["required"]["dir"]) and get_program_and_user(
             self._desired
         ) != get_program_and_user(self._local.started):
             forbid_return("redis_cluster")
-        self.start()
         settings = [["CONFIG", "SET", *pair] for pair in difference.settings_by_hand.items()]
-        with LocalInstance(self._node["layout"], self._local.port, self._node["passwords"]).connect() as client:
-            # The new files may have disabled these commands.
-            commands = [*difference.users_by_hand.values(), *settings]
-            call_all(client, [command for command in commands if client.credentials.renamed.get(command[0]) != ""])
+        commands = [*difference.users_by_hand.values(), *settings]
+        self._saved.note_restart(commands)
+        self.start()
+        repeat_commands(LocalInstance(self._node["layout"], self._local.port, self._node["passwords"]), commands)
+
+    def try_settings(self, tested: Optional[ServerSettings]) -> None:
+        """Apply the settings that a trial may set. No file changes, so a restart would end them."""
+        with self._local.connect() as client:
+            running = self._local.read_running_state(client)
+            settings = compare_instance(self._desired, tested, running).settings
+            if tried := {name: value for name, value in settings.items() if can_be_tried(name)}:
+                self._saved.add_settings(running.settings.values, tried)
+                set_settings(client, self._local, tried)
 
     def reload(self, tested: Optional[ServerSettings]) -> None:
         """Apply the settings and users that need no restart, then write the files.
@@ -130,23 +123,17 @@ class InstanceChange:
         """
         local = self._local
         with local.connect() as client:
-            difference = compare_instance(self._desired, tested, local.read_running_state(client))
+            running = local.read_running_state(client)
+            difference = compare_instance(self._desired, tested, running)
             if "appendonly" in difference.settings and os.path.islink(self._instance["required"]["dir"]):
                 forbid_return("redis_cluster")
             if difference.loads_users:
+                self._saved.note_users()
                 # The group of the server that runs now. It may not be the wanted one yet.
                 self._write_acl(grp.getgrgid(os.stat(local.runtime_dir).st_gid).gr_name)
             if difference.settings:
-                names = {*read_text(f"{local.runtime_dir}/set").split(), *difference.settings}
-                write_atomically(f"{local.runtime_dir}/set", "\n".join(sorted(names)).encode(), 0o600)
-                # One command, because a certificate and its key have to change together.
-                client.call("CONFIG", "SET", *(word for pair in difference.settings.items() for word in pair))
-            if "tls-cert-file" in difference.settings:
-                write_atomically(f"{local.runtime_dir}/certificate", b"", 0o600)
-            if difference.settings.keys() & {"appendonly", "cluster-announce-ip"}:
-                remove_file(f"{self._instance['required']['dir']}/{RECORD}")
-            if "appendonly" in difference.settings:
-                _wait_until_idle(client)
+                self._saved.add_settings(running.settings.values, difference.settings)
+                set_settings(client, local, difference.settings)
             if difference.loads_users:
                 # One transaction, so that a user that was switched off by hand is never on.
                 replies = call_all(client, [["MULTI"], ["ACL", "LOAD"], *difference.users_by_hand.values(), ["EXEC"]])
@@ -198,6 +185,54 @@ class InstanceChange:
         managed = self._local.written.config.names
         numbers = {directive.line for directive in parse_config(text).directives if directive.name in managed}
         return "\n".join(line for number, line in enumerate(text.split("\n"), 1) if number not in numbers)
+
+
+def start_unit(run: Run, unit: str, config: Config) -> None:
+    """Start an instance. If that fails, the error has the end of its log."""
+    try:
+        systemctl(run, "start", unit)
+    except HostError as error:
+        log = read_journal(run, unit)
+        if "redis-check-aof" in log or "valkey-check-aof" in log:
+            log += " Do not follow this advice yet: it deletes keys. Run the playbook redis_cluster_fix first."
+        if "matching module" in log:
+            log += f" {LOAD_MODULE}."
+        elif config.find("loadmodule"):
+            log += _MODULE_ADVICE
+        raise HostError(f"The instance did not start: {error} End of its log: {log}") from None
+
+
+def set_settings(client: Client, local: LocalInstance, settings: Mapping[str, str]) -> None:
+    """Change directives of a running instance, and note that for later runs."""
+    names = {*read_text(f"{local.runtime_dir}/set").split(), *settings}
+    write_atomically(f"{local.runtime_dir}/set", "\n".join(sorted(names)).encode(), 0o600)
+    # One command, because a certificate and its key have to change together.
+    client.call("CONFIG", "SET", *(word for pair in settings.items() for word in pair))
+    if "tls-cert-file" in settings:
+        write_atomically(f"{local.runtime_dir}/certificate", b"", 0o600)
+    if settings.keys() & {"appendonly", "cluster-announce-ip"}:
+        remove_file(f"{local.config.get('dir')}/{RECORD}")
+    if "appendonly" in settings:
+        _wait_until_idle(client)
+
+
+def prepare_aof(client: Client, local: LocalInstance, config: Config) -> None:
+    """Make sure that a start with ``config`` can load the AOF of a running instance."""
+    # An AOF that has a command under its former name cannot be loaded.
+    renamed = client.credentials.renamed
+    has_aof = _wait_until_idle(client)["aof_enabled"] == "1"
+    needs_rewrite = renamed != config.renamed_commands
+    needs_rewrite |= has_damaged_aof(client, local.started.config.get("dir"))
+    if has_aof and needs_rewrite and renamed.get("BGREWRITEAOF") != "":
+        client.call("BGREWRITEAOF")
+        _wait_until_idle(client)
+
+
+def repeat_commands(local: LocalInstance, commands: Sequence[Sequence[str]]) -> None:
+    """Set again what an operator has changed before a restart."""
+    with local.connect() as client:
+        # The new files may have disabled these commands.
+        call_all(client, [command for command in commands if client.credentials.renamed.get(command[0]) != ""])
 
 
 def retire_instance(run: Run, local: LocalInstance) -> None:

@@ -15,7 +15,7 @@ from typing import Optional
 
 from .....host.systemd import REVISION, compare_units
 from ...config.acl import find_user_changes, index_users, parse_acl, sort_commands
-from ...config.directives import SHARED_COMMANDS
+from ...config.directives import SECRET_DIRECTIVE, SHARED_COMMANDS
 from ...config.instance import InstanceFiles, RunningInstance, ServerSettings
 from ...config.parser import Config
 from ...config.unit import parse_service
@@ -95,6 +95,12 @@ def compare_instance(desired: InstanceFiles, tested: Optional[ServerSettings], r
     is_comparable = not (difference.replaces_server or running.has_new_include)
     difference.settings_by_hand = _find_settings_by_hand(desired.config, tested if is_comparable else None, running)
     return difference
+
+
+def can_be_tried(name: str) -> bool:
+    """Return whether a live setting may come before its file, and differ between the members for a while."""
+    is_shared = name.startswith("tls-") or SECRET_DIRECTIVE.fullmatch(name)
+    return not (is_shared or name in ("appendonly", "cluster-announce-ip"))
 
 
 def _list_unit_changes(desired: InstanceFiles, started: InstanceFiles) -> list[str]:

@@ -8,8 +8,8 @@ import errno
 import glob
 import ipaddress
 import os
-import re
 import socket
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Optional
 
@@ -26,7 +26,7 @@ from ...types import InstanceConfig, InstanceData, InstanceValidation, NodeConfi
 from .. import refusals
 from ..effects import describe_change
 from ..planned import describe_rendered
-from . import compare
+from . import clients, compare
 from .check import check_instance, format_errors
 from .data import read_running_data, read_stopped_data
 from .formats import read_data_format
@@ -184,6 +184,8 @@ def describe_start(desired: Config) -> InstanceValidation:
         action="start",
         reasons=["it does not run"],
         changes=[],
+        settings=[],
+        revokes=False,
         unsafe=[],
         files=None,
         is_volatile=desired.is_volatile,
@@ -249,6 +251,8 @@ def _compare_running_instance(
         changes.append("files")
     validation["action"] = "restart" if difference.restart_changes else "reload" if changes else "none"
     validation["changes"] = changes
+    validation["settings"] = list(difference.settings)
+    validation["revokes"] = clients.revokes_secret(parse_acl(local.started.acl_text), parse_acl(desired.acl_text))
     validation["reasons"] = list(map(describe_change, changes))
     validation["unsafe"] = [
         object_to(refusals.LIMIT_TOO_LOW, text, "Raise it", name)
@@ -259,6 +263,8 @@ def _compare_running_instance(
         validation["unsafe"].append(
             object_to(refusals.PASSWORD_LOCKS_OUT, text, "Give them the password first", "default")
         )
+    connections = _read_connections(local) if changes else []
+    validation["unsafe"] += _find_shut_out(desired, tested, running, connections)
     if difference.users_by_hand:
         result.warnings.append(
             f"instance {local.port}: what was changed by hand in the users {', '.join(difference.users_by_hand)} stays "
@@ -270,7 +276,30 @@ def _compare_running_instance(
     if difference.restart_changes and running.settings.info["cluster_enabled"] == "1":
         _inspect_member_restart(node["address"], local, desired.config, running, result)
     if difference.switches_tls:
-        validation["tls_switch"] = _describe_tls_switch(node["address"], local, desired.config, running.settings)
+        validation["tls_switch"] = _describe_tls_switch(
+            node["address"], local.port, desired.config, running.settings, connections
+        )
+
+
+def _read_connections(local: LocalInstance) -> list[clients.Connection]:
+    """The command may be disabled."""
+    with local.connect() as client:
+        replies = client.pipeline([["CLIENT", "LIST", "TYPE", kind] for kind in ("normal", "pubsub")])
+    return clients.parse_connections("".join(reply for reply in replies if isinstance(reply, str)))
+
+
+def _find_shut_out(
+    desired: InstanceFiles,
+    tested: Optional[ServerSettings],
+    running: RunningInstance,
+    connections: Sequence[clients.Connection],
+) -> Iterator[FindingData]:
+    for name, text in clients.find_shut_out(desired, running, connections):
+        yield object_to(refusals.CLIENTS_SHUT_OUT, text, "Change these clients first", name)
+    if tested and tested.users and running.settings.users:
+        for name in clients.list_locked_out_users(desired, tested, running, connections):
+            text = f"clients are logged in as {name}, and that user would lose its login or a right"
+            yield object_to(refusals.USER_LOSES_RIGHTS, text, "See redis_cluster_users", name)
 
 
 def _inspect_member_restart(
@@ -302,22 +331,19 @@ def _inspect_member_restart(
         validation["action"] = "start"
 
 
-def _describe_tls_switch(address: str, local: LocalInstance, desired: Config, settings: ServerSettings) -> TlsSwitch:
+def _describe_tls_switch(
+    address: str, port: int, desired: Config, settings: ServerSettings, connections: Sequence[clients.Connection]
+) -> TlsSwitch:
     """Return the present and the new TLS settings of an instance, and the clients that would be locked out."""
     current = {name: settings.values.get(name, off) for name, off in compare.TRANSPORT.items()}
     names = [*compare.TRANSPORT, *desired.tls_file_directives]
     after = {name: desired.get(name, compare.TRANSPORT.get(name, "")) for name in names}
     closed = [current[name] for name in ("port", "tls-port") if current[name] not in ("0", after[name])]
-    with local.connect() as client:
-        replies = client.pipeline([["CLIENT", "LIST", "TYPE", kind] for kind in ("normal", "pubsub")])
-    # Young connections of the user default are those of this run.
-    lines = [line for line in "".join(map(str, replies)).splitlines() if not re.search(r"age=\d .*=default", line)]
-    connections = re.findall(r" addr=(\S+):\d+ laddr=\S+:(\d+)", "\n".join(lines))
     return TlsSwitch(
-        port=local.port,
+        port=port,
         address=address,
         current=current,
         wanted=after,
         closed_ports=closed,
-        locked_out=sorted({peer for peer, port in connections if port in closed}),
+        locked_out=sorted({connection.peer for connection in connections if connection.port in closed}),
     )

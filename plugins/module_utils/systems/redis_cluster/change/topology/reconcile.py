@@ -19,7 +19,7 @@ from ...rules import checks
 from ...rules.merge import build_topology
 from ...rules.model import Topology, View
 from ...types import Preview
-from ..effects import describe_step_effect
+from ..effects import describe_step_effect, is_final
 from . import room
 from .builder import TopologyPlan
 from .compare import compare_keys
@@ -156,6 +156,7 @@ def add_steps(preview: Preview, plan: TopologyPlan, topology: Topology, credenti
     preview["warnings"] += room.describe_slow_keys(plan, loads)
     preview["steps"] = plan.descriptions
     preview["effects"] = dict(zip(plan.descriptions, map(describe_step_effect, plan.steps)))
+    preview["final_steps"] = [text for text, step in zip(plan.descriptions, plan.steps) if is_final(step)]
 
 
 def create_empty_preview() -> Preview:
@@ -165,6 +166,7 @@ def create_empty_preview() -> Preview:
         effects={},
         moves=[],
         removed=[],
+        final_steps=[],
         needs=[],
         limits={},
         growth={},

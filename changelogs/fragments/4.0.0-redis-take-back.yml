@@ -1,0 +1,15 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+major_changes:
+  - >-
+    redis_cluster - a setting that needs no restart goes to one shard first, and each step is judged by a write. A change that does harm is taken back.
+    See ``docs/systems/redis-cluster-changes.md``.
+breaking_changes:
+  - >-
+    redis_cluster - a change needs your consent if it takes a login, a right, an address or a command from a connected client, or asks it for a certificate.
+    Change that client first, or add ``-e ha_accept=user-loses-rights`` or ``-e ha_accept=clients-shut-out``, as the refusal says.
+  - >-
+    redis_cluster - the plan refuses a new ``min-replicas-to-write`` above ``redis_cluster_replicas``, because each write would fail. Lower it, or accept
+    ``writes-need-all-replicas`` if each shard has enough replicas.
