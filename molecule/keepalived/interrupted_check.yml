@@ -24,14 +24,14 @@
             STEADFAST_RUNS= timeout --signal=INT 300 {{ ansible_playbook_python | dirname }}/ansible-playbook steadfast.ha.keepalived \
               {{ ansible_inventory_sources | map('regex_replace', '^', '--inventory=') | join(' ') }} \
               --extra-vars {{ wrong_check | to_json | quote }} >"$log" 2>&1 &
-            until grep -q 'Wait until keepalived has judged' "$log"; do kill -0 $!; sleep 0.2; done
+            until grep -q 'Watch the clients and the nodes' "$log"; do kill -0 $!; sleep 0.2; done
             kill -s INT $!
             ! wait $!
         - name: Run again
           playbook: keepalived
           with: "{{ wrong_check }}"
           fails: true
-          prints: "the check chk_nginx .* fails.* Done: none. Not touched: node., node."
+          prints: "TAKEN BACK: the step 'node.: reload.* the check chk_nginx .* fails.* The former state serves again"
 
-- name: Correct the check
+- name: Run with the right check again
   ansible.builtin.import_playbook: steadfast.ha.keepalived

@@ -62,11 +62,11 @@ def test_a_check_with_a_weight_moves_the_addresses_and_brings_them_back(cluster:
     cluster.play("weight.yml")
 
 
-def test_a_wrong_check_stops_the_run_before_the_master(cluster: Cluster) -> None:
+def test_a_wrong_check_is_taken_back_before_the_master(cluster: Cluster) -> None:
     cluster.play("wrong_check.yml")
 
 
-def test_a_wrong_check_also_stops_the_run_after_an_interrupted_one(cluster: Cluster) -> None:
+def test_a_wrong_check_is_also_taken_back_after_an_interrupted_run(cluster: Cluster) -> None:
     cluster.play("interrupted_check.yml")
 
 

@@ -20,7 +20,7 @@
               - {name: chk_nginx, command: /bin/false, interval: 2, fall: 5}
               - {name: chk_haproxy, service: haproxy.service, interval: 1, timeout: 3, fall: 2}
           fails: true
-          prints: "the check chk_nginx .* fails.* Done: none. Not touched: node., node."
+          prints: "TAKEN BACK: the step 'node.: reload.* the check chk_nginx .* fails.* The former state serves again"
 
-- name: Correct the check
+- name: Run with the right check again
   ansible.builtin.import_playbook: steadfast.ha.keepalived

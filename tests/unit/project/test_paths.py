@@ -33,7 +33,6 @@ EXCEPTIONS = {
     "keepalived/rules/lvs.py": "a remedy names where the system has its kernel settings",
     "redis_cluster/change/plan.py": "where the FHS has sources",
     "keepalived/config/calls.py": "a program of a package",
-    "keepalived/config/checks.py": "the mark of a trial has to be gone after a reboot",
     "keepalived/programs/records.py": "the results have to be gone after a reboot",
     "keepalived/config/options.py": "default for drills, which run without the role",
     "tomcat/read/apache.py": "where the packages have the main file, for an Apache that is stopped",

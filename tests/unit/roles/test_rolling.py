@@ -47,7 +47,10 @@ def run_rolling_change(
         (directory / "second.yml").write_text(json.dumps([{"block": TASKS["second"], "any_errors_fatal": False}]))
         tasks = [{"block": tasks, "rescue": [{"debug": {"msg": "after the rescue of {{ inventory_hostname }}"}}]}]
     (directory / "play.json").write_text(json.dumps([{"hosts": "!lost", "gather_facts": False, "tasks": tasks}]))
-    turns = [{"name": host, "steps": {host: {"say": {"word": host.upper()}}}} for host in (*ORDER, *again.split())]
+    turns = [
+        {"name": host, "is_watched": False, "steps": {host: {"say": {"word": host.upper()}}}}
+        for host in (*ORDER, *again.split())
+    ]
     variables = {
         "__cluster_plan": {"turns": turns}, "cluster_turn_file": str(directory / "turn.yml"),
         "failing": failing, "losing": losing,

@@ -19,9 +19,11 @@ def plan_removal(cluster: AnyCluster, system: str, member: FormerMember, clients
     words = (f"stop {system}", _FORMER_MEMBER, clients, member["name"])
     for host, node in cluster.nodes.items():
         arguments = RemoveMembers(members=[member], service_name=node.params["service_name"])
-        yield Step(SharedPhase.REMOVE_MEMBERS, host, *words, arguments=arguments)
+        yield Step(SharedPhase.REMOVE_MEMBERS, host, *words, arguments=arguments, is_final=True)
     first_host = next(iter(cluster.nodes))
-    yield Step(SharedPhase.REMOVE_SECRETS, first_host, *words, arguments=RemoveSecrets(hosts=[member["host"]]))
+    yield Step(
+        SharedPhase.REMOVE_SECRETS, first_host, *words, arguments=RemoveSecrets(hosts=[member["host"]]), is_final=True
+    )
 
 
 def plan_load(

@@ -200,7 +200,7 @@ def test_a_former_member_is_stopped_before_the_others_forget_it() -> None:
     pair.inventory["old"] = {"node_name": "N3"}
     pair.validations = {"n1": {"former_members": {"n3": "dead"}}, "n2": {"former_members": {"n3": "active"}}}
     pair.set_variables()
-    assert pair.list_steps()[0] == ("n3", "stop heartbeat", f"{VIP} handed over")
+    assert pair.list_steps()[0] == ("n3", "stop heartbeat (cannot be undone)", f"{VIP} handed over")
     assert list_tasks("heartbeat", pair.plan())[0] == "remove_members"
     removal = {"members": [{"name": "n3", "state": "active", "host": "old"}], "service_name": "heartbeat"}
     assert collect_arguments(pair.plan(), "remove_members") == {"n1": removal, "n2": removal}

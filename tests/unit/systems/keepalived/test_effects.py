@@ -91,7 +91,10 @@ EFFECTS: dict[str, list[tuple[Any, ...]]] = {
         ([], "web.* ends"),
         *(([{**INSTANCE, key: value}], plan) for key, (value, plan) in INSTANCE_EFFECTS.items()),
     ],
-    "members": [(["n1"], "^n2 stop keepalived: nothing"), (["n2"], "^n1 stop keepalived: web moves;")],
+    "members": [
+        (["n1"], r"^n2 stop keepalived \(cannot be undone\): nothing"),
+        (["n2"], "^n1 stop keepalived .*: web moves;"),
+    ],
     "absent_members": [(["n2"], "^refused: .*no standby can try it first", {"scripts": [{**CHECK, "user": "a"}]})],
     "addresses": [({"web": "192.0.2.99"}, "^refused: ")],
     "priority_start": [(200, "n1 reload: web moves")],

@@ -72,7 +72,7 @@ def test_a_new_node_starts_when_all_others_know_it(size: int, reloads: list[str]
 def test_a_former_member_is_stopped_before_the_others_forget_it() -> None:
     group = Group().start()
     group.members.remove("n3")
-    assert group.list_steps() == [("n3", "stop keepalived"), ("n2", "reload"), ("n1", "reload")]
+    assert group.list_steps() == [("n3", "stop keepalived (cannot be undone)"), ("n2", "reload"), ("n1", "reload")]
     removal = {"members": [{"name": "n3", "host": "n3", "state": "unknown"}], "service_name": "keepalived"}
     assert collect_arguments(group.plan(), "remove_members") == {"n1": removal, "n2": removal}
     assert collect_arguments(group.plan(), "remove_secrets") == {"n1": {"hosts": ["n3"]}}
