@@ -122,7 +122,8 @@ def _prepare_probes(example: Example) -> list[dict[str, object]]:
             "path": "/shop/count?n={number}",
             "read_path": "/shop/numbers",
             "expect_body": "numbers",
-            "interval_ms": 500,
+            # An answer that takes longer counts as a failure. A graceful restart of Apache holds one for a second.
+            "interval_ms": 1500,
             "timeout_ms": 15_000,
         }
         return [{**user, "name": node, "cookie": f"JSESSIONID=begin.{node}"} for node in example.groups["tomcat"]]
