@@ -102,7 +102,9 @@ class ActionModule(StepAction):
             decision=self._decide(differences, is_worse=is_worse),
             headline=headline,
             reasons=list(dict.fromkeys(reasons)),
-            logs={host: differences[host]["log"] for host in witnesses[:2] if differences[host]["log"]},
+            logs={
+                host: differences[host]["log"] for host in [host for host in witnesses if differences[host]["log"]][:2]
+            },
             left={},
             stays=[],
             lost=[host for host in self._notes["changing"] if host not in self.hosts],
