@@ -155,6 +155,8 @@ def decide_plan(
         running.findings = _drop_leaving(running.findings, planned_facts)
     health = fit_remedies(system, judge_health(running, acceptance), cluster.variables)
     observation = observe(cluster.states, clients, health.errors)
+    if any(map(system.transaction.is_serving, cluster.states.values())):
+        observation["is_down"] = False
     gates += plan.findings if plan else ()
     if plan and not cluster.request.verb and (observation["is_down"] or is_return(plan)):
         gates = _lift_availability_gates(system, gates)

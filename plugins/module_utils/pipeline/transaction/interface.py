@@ -60,6 +60,9 @@ class Transaction(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     step_rules: Collection[str] = ()
     #: more arguments for SYSTEM_info in each watch, such as one that asks for a write
     watch_arguments: Arguments = field(default_factory=dict)
+    #: Return whether a node serves some clients, also while a rule says that others are not served. It counts where
+    #: no other node can ask, as on a single host.
+    is_serving: Callable[[StateT], bool] = lambda _state: False
     #: A change can have several plans: after packages, and after an interruption. Takes the ``Scope.details`` of the
     #: earlier ones and of a later one, and returns those to store.
     merge_details: Callable[[Any, Any], Any] = lambda earlier, later: {**later, **earlier}
