@@ -97,6 +97,11 @@ def get_copy(name: str, path: str) -> str:
     return f"{DIRECTORY}/{name}/files/{hashlib.sha256(os.fsencode(path)).hexdigest()}"
 
 
+def get_tree(name: str, key: str) -> str:
+    """For a system: return where it may copy a directory. An entry has to say when that copy is complete."""
+    return f"{DIRECTORY}/{name}/files/{key}"
+
+
 def compute_digest(path: str) -> str:
     """Return the SHA-256 of a file or of the text of a link, or ``ABSENT``. Raises OSError."""
     if os.path.islink(path):
