@@ -95,4 +95,4 @@
           playbook: tomcat
           with: {tomcat_application_files: {demo: "{{ demo_dir }}/broken.war"}}
           fails: true
-          prints_once: It has its former files back
+          prints_once: The former state serves again

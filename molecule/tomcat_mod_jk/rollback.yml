@@ -14,7 +14,7 @@
     - name: Deploy the broken archive, and expect a rollback
       ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
-        step: {refusal: runs as it did before}
+        step: {refusal: The former state serves again}
         tomcat_application_files: {demo: "{{ demo_dir }}/broken.war"}
 
     - name: Record the error messages

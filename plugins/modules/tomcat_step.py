@@ -25,7 +25,8 @@ options:
   step:
     description: The step to run.
     type: str
-    choices: [validate, store, load_apache, reload_apache, wait_members, restart, remove]
+    choices: [validate, store, load_apache, reload_apache, wait_members, restart, remove, restore_apache,
+      restore_instances]
     default: validate
   config:
     description: The result of M(steadfast.ha.cluster_render). Steps other than V(validate) get only their part.
@@ -46,6 +47,12 @@ options:
   remove:
     description: For V(remove), the C(names) of the instances, their C(host), and the C(members) of the cluster.
     type: dict
+  restore:
+    description: For V(restore_apache) and V(restore_instances), what goes back, as the plan describes it.
+    type: dict
+  checkpoint:
+    description: For these two steps, the name of the saved state.
+    type: str
   service_name:
     description: The name of the template unit, without C(@).
     type: str
@@ -75,7 +82,7 @@ validation:
 failure:
   description: Why the restart failed, or empty. The task does not fail, so that the balancers can be changed first.
   type: str
-  returned: for the steps V(wait_members), V(restart) and V(remove)
+  returned: for the steps V(wait_members), V(restart), V(remove), V(restore_apache) and V(restore_instances)
 """
 
 from urllib.parse import unquote, urlsplit
@@ -85,6 +92,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.files import has
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.catalina import service
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.mod_jk.restore import restore_apache
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.mod_jk.service import Apache
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.validate import validate
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.config.catalina.types import (
@@ -114,7 +122,7 @@ def store_archive(module: NodeModule) -> None:
 
 
 def load_apache(module: NodeModule) -> None:
-    """Write the files of a balancer, and load them into Apache. Roll back if Apache does not serve."""
+    """Write the files of a balancer, and load them into Apache."""
     changed, failure = Apache(module.run_command, module.params["config"], module.params["files_index"]).apply()
     if failure:
         module.fail_json(changed=changed, msg=failure)
@@ -142,7 +150,7 @@ def wait_for_members(module: NodeModule) -> None:
 
 
 def restart_instances(module: NodeModule) -> None:
-    """Restart Tomcat instances with their new files. Roll back if one is not healthy."""
+    """Restart Tomcat instances with their new files."""
     params = module.params
     failure = service.restart_instances(module.run_command, params["config"], params["restart"], params["timeout"])
     module.exit_json(changed=True, failure=failure)
@@ -156,11 +164,22 @@ def remove_instances(module: NodeModule) -> None:
     record = read_record(params["record_file"])
     if members and (not record or record["host"] != remove["host"] or members.isdisjoint(record["members"])):
         module.fail_json(msg="the machine at this address does not belong to this cluster any more")
-    try:
-        service.remove_instances(module.run_command, params["service_name"], remove["names"], params["timeout"])
-    except HostError as error:
-        module.fail_json(msg=str(error))
+    service.remove_instances(module.run_command, params["service_name"], remove["names"], params["timeout"])
     module.exit_json(changed=True, failure="")
+
+
+def take_apache_back(module: NodeModule) -> None:
+    """Give Apache its former files, and users to the Tomcats that fit them."""
+    params = module.params
+    failure = restore_apache(module.run_command, params["checkpoint"], params["restore"])
+    module.exit_json(changed=True, failure=failure)
+
+
+def take_instances_back(module: NodeModule) -> None:
+    """Give Tomcat instances their former files, and start those that ran before the change."""
+    params = module.params
+    failure = service.restore_instances(module.run_command, params["checkpoint"], params["restore"])
+    module.exit_json(changed=True, failure=failure)
 
 
 STEPS = {
@@ -171,6 +190,8 @@ STEPS = {
     "wait_members": wait_for_members,
     "restart": restart_instances,
     "remove": remove_instances,
+    "restore_apache": take_apache_back,
+    "restore_instances": take_instances_back,
 }
 
 
@@ -184,6 +205,8 @@ def main() -> None:
             "copy_check": {"type": "dict"},
             "restart": {"type": "dict"},
             "remove": {"type": "dict"},
+            "restore": {"type": "dict"},
+            "checkpoint": {"type": "str"},
             "service_name": {"type": "str", "default": DEFAULT_SERVICE_NAME},
             "record_file": {"type": "path", "default": DEFAULT_RECORD_FILE},
             "timeout": {"type": "float", "default": 120},
@@ -196,6 +219,8 @@ def main() -> None:
             ("step", "wait_members", ["peers"]),
             ("step", "restart", ["config", "restart"]),
             ("step", "remove", ["remove"]),
+            ("step", "restore_apache", ["checkpoint", "restore"]),
+            ("step", "restore_instances", ["checkpoint", "restore"]),
         ],
         supports_check_mode=True,
     )
@@ -204,7 +229,7 @@ def main() -> None:
         module.exit_json(skipped=True, msg=f"the step {step} does not run in check mode")
     try:
         STEPS[step](module)
-    except OSError as error:
+    except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
 
 

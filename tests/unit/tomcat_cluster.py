@@ -69,6 +69,8 @@ UNCHANGED = {
     "tomcat_changes": [],
     "apache_changes": [],
     "message_formats": {},
+    "digests": {},
+    "units": [],
 }
 #: Nearly all of these small clusters have them.
 DECLARED_LIMITS = ("one-tomcat", "one-balancer")

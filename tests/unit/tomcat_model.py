@@ -103,6 +103,7 @@ class ClusterModel:
                 "instance": by_route.get(worker.route, ""),
                 "address": worker.endpoint[0],
                 "port": worker.endpoint[1],
+                "route": worker.route,
                 "answers": bool(self.find_instance(worker)),
             }
             for name, worker in self.balancer.workers.workers.items()
@@ -116,7 +117,10 @@ class ClusterModel:
             "is_stopped_by_hand": False,
             "pages": self.expected["lb"]["balancer"]["pages"],
             "session_cookies": {},
+            "endpoints": [],
             "problems": [],
+            "faults": [],
+            "unverified": [],
         }
         return states
 

@@ -33,5 +33,5 @@ def test_a_run_after_failures_restarts_nothing(proof: Path) -> None:
 
 def test_a_rollback_names_the_worker_the_page_and_the_cause(proof: Path) -> None:
     errors = " -- ".join(read_record(proof, "rollback"))
-    assert re.search("app1.*NoSuchClass.*runs as it did before", errors)
+    assert re.search("app1.*NoSuchClass.*The former state serves again", errors, re.DOTALL)
     assert "/demo/count answers with 404" in errors

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The host of the Tomcat and the balancers go through this file together. After a rollback, the rolling change stops the run with the reason.
+# The host of the Tomcat and the balancers go through this file together. After a failure, the rolling change stops the run with the reason.
 - name: Start Tomcat with its new files, and wait until it is healthy
   steadfast.ha.tomcat_step:
     step: restart
@@ -12,7 +12,7 @@
   register: __cluster_turn_result
   when: "'restart' in __cluster_steps"
 
-# A Tomcat that has failed runs with its former files again, and gets users again too.
+# A Tomcat that has failed is stopped, unless no other one could serve. The balancers then pass it over.
 - name: Activate the restarted Tomcat at the balancers
   steadfast.ha.tomcat_step:
     step: load_apache

@@ -21,7 +21,6 @@ from module_utils.systems.elasticsearch.config.service import Service
 from module_utils.systems.elasticsearch.read.previous import locate_previous, read_previous
 from module_utils.systems.redis_cluster.config.backups import list_backups
 from module_utils.systems.redis_cluster.programs import guard
-from module_utils.systems.tomcat.config.file_set import FileSet
 from module_utils.systems.tomcat.read import drains
 from module_utils.systems.tomcat.read import state as tomcat_state
 from module_utils.uninstall import record
@@ -86,27 +85,14 @@ def test_a_newer_record_stops_a_run_before_any_change() -> None:
     assert "do not remove" in error
 
 
-def test_a_newer_file_of_a_change_is_not_restored(tmp_path: Path) -> None:
+def test_a_newer_file_of_a_change_is_refused(tmp_path: Path) -> None:
     service = Service(work_dir=str(tmp_path))
     path = Path(locate_previous(service))
     path.parent.mkdir()
     path.write_text(NEWER)
     with pytest.raises(NewerFormatError):
         read_previous(service)
-    with pytest.raises(NewerFormatError):
-        FileSet({}, str(path)).roll_back()
     assert path.read_text() == NEWER
-
-
-@pytest.mark.parametrize("path", list_files("previous.json"))
-def test_tomcat_takes_back_the_change_of_a_release(path: Path, tmp_path: Path) -> None:
-    text = path.read_text().replace("/var/lib/steadfast-tomcat", str(tmp_path))
-    (tmp_path / ".previous.json").write_text(text)
-    new_file = Path(next(name for name in json.loads(text) if name.endswith("server.xml")))
-    new_file.parent.mkdir(parents=True)
-    new_file.write_text("new")
-    assert FileSet({}, str(tmp_path / ".previous.json")).roll_back() == [str(new_file)]
-    assert not new_file.exists()
 
 
 @pytest.mark.parametrize("path", list_files("memory.json"))

@@ -11,6 +11,7 @@ from .adopt.variables import adopt_cluster
 from .change import gates
 from .change.check import check_configs
 from .change.plan import list_packages, plan_change
+from .change.transaction import TRANSACTION
 from .config.params import parse_params
 from .config.render import TEMPLATES, list_secrets, render_config
 from .config.states import list_client_ports, list_drained, list_served, list_stopped_by_hand
@@ -54,6 +55,7 @@ TOMCAT = System[Params, State, Values, Config, Validation](
     check_configs=check_configs,
     plan_change=plan_change,
     describe_footprint=describe_footprint,
+    transaction=TRANSACTION,
     rules=RULES,
     gates=(*gates.GATES, *drain.GATES, *plans.GATES),
     list_members=list_members,

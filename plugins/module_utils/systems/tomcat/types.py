@@ -79,6 +79,13 @@ class Expected(TypedDict):
     balancer: Optional[ExpectedBalancer]
 
 
+class InfoArguments(TypedDict):
+    """For the module tomcat_info in a watch, and in the health check."""
+
+    expected: Expected
+    absent: list[str]
+
+
 class Daemon(TypedDict):
     """A Tomcat or an Apache of a node."""
 
@@ -219,6 +226,8 @@ class Validation(CommonValidation):
     #: what differs in the files of the instances, and in those of Apache; see ``changes.py``
     tomcat_changes: list[str]
     apache_changes: list[str]
+    #: each file that differs -> see ``File.digest``
+    digests: dict[str, str]
     is_recorded: bool
     #: each instance that encrypts its sessions -> see ``read_message_format``; for the Tomcat that is installed
     message_formats: dict[str, str]

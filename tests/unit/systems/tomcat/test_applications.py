@@ -226,7 +226,7 @@ def test_the_source_of_mod_jk_on_the_controller_needs_its_checksum() -> None:
 def test_the_password_of_a_realm_is_in_no_diff_and_no_error(tmp_path: Path) -> None:
     realm = {"class": "JNDIRealm", "options": {"connectionPassword": 'open "sesame'}}
     text = get_instance(render_cluster(realm=realm))["server_xml"]["text"]
-    [diff] = FileSet({f"{tmp_path}/server.xml": File(text)}, "").build_diffs()
+    [diff] = FileSet({f"{tmp_path}/server.xml": File(text)}).build_diffs()
     assert "sesame" in text
     assert "sesame" not in diff
     assert "sesame" not in summarize_log("WARNING failed to set property [connectionPassword] to [sesame]", True)

@@ -132,7 +132,11 @@ CHANGES: list[tuple[str, Any, str]] = [
     ("tomcat_manager_options", {"sessionAttributeNameFilter": "user"}, "refused: session-filter-added"),
     ("mod_jk_sites", [{**SITE, "server_name": "a.example", "verify": False}], NOTHING),
     ("mod_jk_sites", [{**SITE, "extra": "JkEnvVar eppn"}], NOTHING),
-    ("mod_jk_sites", [{**SITE, "extra": "<Location />\nRequire local\n</Location>"}], "they may get 401 or 403"),
+    (
+        "mod_jk_sites",
+        [{**SITE, "extra": "<Location />\nRequire local\n</Location>"}],
+        "refused: may get 401 or 403.*access-restricted:80",
+    ),
     ("mod_jk_sites", [{**SITE, "extra": "<Location />\nRequire all granted\n</Location>"}], NOTHING),
     ("mod_jk_uri_map", ["!/shop/* *"], "refused: users cannot reach the application at /shop/"),
 ]

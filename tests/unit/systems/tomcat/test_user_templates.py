@@ -188,7 +188,7 @@ def test_a_diff_shows_no_secret_of_a_plain_file(tmp_path: Path) -> None:
     diffs = "".join(files.collect_files(config.nodes["app1"].config["tomcat"], "main").build_diffs(["sesame"]))
     assert "jvmRoute" in diffs
     assert not re.search("sesame|simsalabim", diffs)
-    workers = FileSet({str(tmp_path / "workers"): File("word = sesame\nworker.a.secret = simsalabim\n")}, "")
+    workers = FileSet({str(tmp_path / "workers"): File("word = sesame\nworker.a.secret = simsalabim\n")})
     assert workers.build_diffs(["sesame"])[0].endswith("+word = ***\n+worker.a.secret = ***\n")
 
 

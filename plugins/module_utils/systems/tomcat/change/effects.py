@@ -67,13 +67,8 @@ def list_reload_effects(node: TomcatNode) -> Iterator[str]:
     ]
     if unserved := list(dict.fromkeys(unserved)):
         yield f"no answer for {', '.join(unserved[:2])}{' and more' if unserved[2:] else ''}"
-    rules = {(page["port"], page["path"], *page["names"]): page["access_rules"] for page in pages}
-    for page in config["expected"]["balancer"]["pages"]:
-        if page["access_rules"] and rules.get((page["port"], page["path"], *page["names"])) not in (
-            None,
-            page["access_rules"],
-        ):
-            yield f"other access rules on port {page['port']}: they may get 401 or 403"
+    for port in list_restricted_ports(node):
+        yield f"other access rules on port {port}: they may get 401 or 403"
     rewrites = {(page["port"], page["path"], *page["names"]): page["rewrite_checksum"] for page in pages}
     for page in config["expected"]["balancer"]["pages"]:
         if rewrites.get((page["port"], page["path"], *page["names"])) not in (None, page["rewrite_checksum"]):
@@ -84,6 +79,41 @@ def list_reload_effects(node: TomcatNode) -> Iterator[str]:
         is_same = page["sticky"] and (page["path"], page["cookie"]) in sticky
         if was_sticky and not is_same and not page["replicated"]:
             yield "sessions without a copy end"
+
+
+def list_restricted_ports(node: TomcatNode) -> list[int]:
+    """Return the ports at which a balancer gets other access rules for a page that it serves now."""
+    config = node.config["balancer"]
+    expected = node.config["expected"]["balancer"]
+    if not (config and expected) or node.validation["apache_action"] == "none":
+        return []
+    pages = _list_mounted_pages(node, parse_rendered(config["steps"][0]))
+    rules = {(page["port"], page["path"], *page["names"]): page["access_rules"] for page in pages}
+    return sorted(
+        {
+            page["port"]
+            for page in expected["pages"]
+            if page["access_rules"]
+            and rules.get((page["port"], page["path"], *page["names"])) not in (None, page["access_rules"])
+        }
+    )
+
+
+def list_ending_ports(cluster: TomcatCluster) -> list[str]:
+    """Return each ``ADDRESS:PORT`` at which a balancer has pages now, and will have no site."""
+    ending = []
+    for node in cluster.nodes.values():
+        state = node.state["balancer"]
+        config = node.config["balancer"]
+        if not (state and config) or node.validation["apache_action"] == "none" or node.params["former_units"]:
+            continue
+        sites = [site.host for site in parse_rendered(config["steps"][0]).sites]
+        ending += [
+            f"{endpoint['address']}:{endpoint['port']}"
+            for endpoint in state["endpoints"]
+            if not any(site.port == endpoint["port"] and site.address in ("*", endpoint["address"]) for site in sites)
+        ]
+    return ending
 
 
 def list_ending_paths(rollout: Rollout) -> list[str]:

@@ -23,7 +23,7 @@ from ..read.cluster import describe_rendered_balancer
 from ..rules.copies import refuse_gaps, refuse_unknown
 from ..rules.workers import find_config_errors, find_mount_errors, find_shadowed_sites
 from ..types import TomcatCluster
-from .effects import list_ending_pages, list_ending_paths
+from .effects import list_ending_pages, list_ending_paths, list_ending_ports, list_restricted_ports
 from .mod_jk.check import check_balancer
 
 _ALL_AT_ONCE = "All Tomcats restart at once. The service is interrupted, and sessions end"
@@ -33,17 +33,23 @@ REMOVAL_WITHOUT_SPARE = Gate(
     "removal-without-spare",
     "A Tomcat leaves, and none that stays can take its users",
     "Its sessions end, and clients are not served until another Tomcat has started",
+    is_for_availability=True,
 )
 RESTART_WITHOUT_SPARE = Gate(
     "restart-without-spare",
     "A Tomcat has to restart, and no other one can take its users",
     "Its sessions end, and clients are not served until it is back",
+    is_for_availability=True,
 )
 NO_ACTIVE_WORKER = Gate("no-active-worker", "A balancer would have no active worker", "Its users get 503")
+ACCESS_RESTRICTED = Gate(
+    "access-restricted", "A site that serves gets other access rules", "Clients that they do not name get 401 or 403"
+)
 FIREWALL_CLOSES_PORT = Gate(
     "firewall-closes-port",
     "The firewall would close a port that a Tomcat still uses",
     "That Tomcat gets no users or no sessions until it has restarted",
+    is_for_availability=True,
 )
 ROUTE_IN_USE = Gate("route-in-use", "A Tomcat is to get the route that another one has", _ALL_AT_ONCE)
 FILES_DO_NOT_FIT = Gate("files-do-not-fit", "A balancer's files would not fit between two restarts", _ALL_AT_ONCE)
@@ -82,6 +88,7 @@ GATES = (
     REMOVAL_WITHOUT_SPARE,
     RESTART_WITHOUT_SPARE,
     NO_ACTIVE_WORKER,
+    ACCESS_RESTRICTED,
     FIREWALL_CLOSES_PORT,
     ROUTE_IN_USE,
     FILES_DO_NOT_FIT,
@@ -96,9 +103,19 @@ GATES = (
 
 
 def check_endings(cluster: TomcatCluster, rollout: Rollout) -> Iterator[Finding]:
-    """Yield the applications and the mounts that clients lose."""
-    yield from endings.refuse_endings("tomcat_applications", (path or "/" for path in list_ending_paths(rollout)))
-    yield from endings.refuse_endings("the sites and mounts of mod_jk", list_ending_pages(cluster, rollout))
+    """Yield the applications and the mounts that clients lose, or else the ports."""
+    paths = [path or "/" for path in list_ending_paths(rollout)]
+    pages = list(list_ending_pages(cluster, rollout))
+    ports = [] if paths or pages else [f":{entry.rpartition(':')[2]}" for entry in list_ending_ports(cluster)]
+    yield from endings.refuse_endings("tomcat_applications", paths)
+    yield from endings.refuse_endings("the sites and mounts of mod_jk", [*pages, *ports])
+
+
+def check_access_rules(cluster: TomcatCluster) -> Iterator[Finding]:
+    """Yield the ports whose clients may be refused from now on. No node can ask from where they are."""
+    for port in sorted({port for node in cluster.nodes.values() for port in list_restricted_ports(node)}):
+        text = f"the pages at port {port} get other access rules, so clients that are served now may get 401 or 403"
+        yield ACCESS_RESTRICTED.refuse("", text, "Check that the rules name all your clients", subject=str(port))
 
 
 def check_removals(rollout: Rollout, leaving: Sequence[str]) -> Iterator[Finding]:

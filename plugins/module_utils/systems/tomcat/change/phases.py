@@ -42,6 +42,10 @@ class Phase(BasePhase):
 
     RECORD = "record"
 
+    # Only on a way back.
+    RESTORE_APACHE = "restore_apache"
+    RESTORE_INSTANCES = "restore_instances"
+
 
 class Packages(TypedDict):
     """The packages of the distribution that a node lacks."""

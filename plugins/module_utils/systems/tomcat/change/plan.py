@@ -5,14 +5,15 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TypedDict
 
 from ....host.availability import PackageRequest, build_request
+from ....pipeline.phases import SharedPhase
 from ....pipeline.plan import Plan, Step
 from ..config.catalina.encryption import is_encrypted
 from ..config.replication_key import get_switch
-from ..config.states import list_stopped_by_hand
-from ..types import Config, Expected, Params, TomcatCluster, Validation
+from ..config.states import collect_instances, list_stopped_by_hand
+from ..types import Config, InfoArguments, Params, TomcatCluster, Validation
+from .effects import list_ending_ports
 from .installation import plan_programs, plan_support
 from .phases import Phase
 from .rolling import RollingChange
@@ -29,19 +30,29 @@ def plan_change(cluster: TomcatCluster) -> Plan:
     steps = [step for node in nodes for step in plan_programs(node)]
     steps += [step for node in nodes for step in plan_support(node)]
     return Plan(
-        steps=[*steps, *change.steps, *plan_record(cluster, list(cluster.nodes))],
+        steps=[
+            *steps,
+            *change.steps,
+            *_mark_revoked_secret(cluster, change),
+            *plan_record(cluster, list(cluster.nodes)),
+        ],
         findings=list({repr(finding): finding for finding in (*obstacles, *change.findings)}.values()),
         new_hosts=[host for host, state in cluster.states.items() if not state["daemons"]],
         warnings=_list_warnings(cluster, change),
         expected=build_expected(cluster),
+        ending=list_ending_ports(cluster),
     )
 
 
-class InfoArguments(TypedDict):
-    """For the module tomcat_info in the health check."""
-
-    expected: Expected
-    absent: list[str]
+def _mark_revoked_secret(cluster: TomcatCluster, change: RollingChange) -> list[Step]:
+    """Return the row that says from when on a change with a new AJP secret is not taken back."""
+    targets = change.rollout.targets
+    serving = {name: state for name, state in collect_instances(cluster.states).items() if state["answers"]}
+    kept = {target["secret_mark"] for target in targets.values()}
+    if cluster.request.verb or all(state["secret_mark"] in ("", *kept) for state in serving.values()):
+        return []
+    action, reason = "revoke the former AJP secret", "no Tomcat accepts it after the last restart"
+    return [Step(SharedPhase.UNCHANGED, next(iter(cluster.nodes)), action, reason, subject="all", is_final=True)]
 
 
 def build_expected(cluster: TomcatCluster) -> dict[str, InfoArguments]:

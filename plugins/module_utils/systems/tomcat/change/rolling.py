@@ -18,17 +18,19 @@ from ....pipeline.errors import shorten_reasons
 from ....pipeline.phases import RemoveSecrets, SharedPhase
 from ....pipeline.plan import BasePhase, Row, Step, Turn
 from ....pipeline.types import Arguments
-from ..config.catalina.types import CopyCheck, Restart
+from ..config.catalina.types import UPGRADED, CopyCheck, Restart
 from ..config.mod_jk.parser import parse_rendered
 from ..config.mod_jk.types import WorkerUse
 from ..config.rollout import Batch, Rollout
-from ..config.states import collect_instances, list_new_message_formats, list_peers_lacking_writes
+from ..config.states import collect_instances, list_new_message_formats, list_peers_lacking_writes, list_vips
 from ..read.instances import describe_server
 from ..types import ScheduleEntry, TomcatCluster, TomcatNode
 from . import gates
 from .check import parse_instances
+from .draining import build_drain
 from .effects import join_effects, list_reload_effects, list_restart_effects
 from .phases import Activate, Drain, LoadApache, Phase, Remove, RestartInstances, WaitMembers
+from .watches import Watches
 
 _INTERRUPTION = "an interruption; sessions end"
 _LEAVES = "no longer in the inventory"
@@ -107,6 +109,7 @@ class RollingChange:
         self.unchecked_members: list[str] = []
         #: instances that the turns so far have restarted or removed
         self._finished: set[str] = set()
+        self._watches = Watches(cluster, self.rollout)
 
     def _list_unreplicated_applications(self) -> list[str]:
         tomcats = [node.params["tomcat"] for node in self._cluster.nodes.values() if node.params["tomcat"]]
@@ -114,10 +117,12 @@ class RollingChange:
         names = {application["name"] for application in applications if application["is_distributable"] is False}
         return sorted(names.union(*(node.validation["not_replicated"] for node in self._cluster.nodes.values())))
 
-    def _add_steps(self, phase: BasePhase, row: Row, turn: Turn, arguments: Mapping[str, Arguments]) -> None:
+    def _add_steps(
+        self, phase: BasePhase, row: Row, turn: Turn, arguments: Mapping[str, Arguments], *, is_final: bool = False
+    ) -> None:
         """Add a step with the words of ``row`` for each host that has arguments."""
-        for host, own_arguments in arguments.items():
-            self.steps.append(Step(phase, host, row.action, row.reason, row.clients, row.node, own_arguments, turn))
+        for host, own in arguments.items():
+            self.steps.append(Step(phase, host, row.action, row.reason, row.clients, row.node, own, turn, is_final))
 
     def _add_restart(self, row: Row, turn: Turn, instances: Restart) -> None:
         """Add the step that starts, restarts or removes instances of one host, or that writes their files."""
@@ -139,7 +144,7 @@ class RollingChange:
         if leaving:
             self._plan_membership_wait(", ".join(leaving), list(leaving))
         self._plan_drain_before_removal(list(leaving))
-        self._plan_apache_loads(is_forced=bool(rollout.batches))
+        self._plan_apache_loads(is_forced=bool(rollout.batches), is_watched=True)
         self._plan_removals(leaving, self._params["drain_seconds"])
         while rollout.batches:
             self._plan_restart(rollout.batches[0])
@@ -149,6 +154,8 @@ class RollingChange:
         self._plan_removals(self._plan_start(), drain_seconds=None)
         self._plan_restart_all_at_once()
         self._plan_apache_loads(is_forced=bool(self.steps))
+        if self.steps:
+            self.steps += self._watches.plan_last(self.steps[-1])
 
     def _plan_start(self) -> dict[str, str]:
         """Plan what each kind of change begins with. Return the instances that leave."""
@@ -158,6 +165,7 @@ class RollingChange:
         self.findings += gates.check_firewall(self._cluster, self.rollout)
         self.findings += gates.check_message_formats(self.rollout, self._message_formats)
         self.findings += gates.check_endings(self._cluster, self.rollout)
+        self.findings += gates.check_access_rules(self._cluster)
         self.findings += gates.check_replaced_versions(self.rollout)
         self._plan_stopped_instances()
         hosts = {name.rpartition("/")[0] for name in leaving}
@@ -209,35 +217,28 @@ class RollingChange:
             self.obstacles += gates.check_intermediate_files(balancer, self._balancers[balancer], step, self.rollout)
         return step
 
-    def _plan_apache_loads(self, is_forced: bool) -> None:
+    def _plan_apache_loads(self, is_forced: bool, *, is_watched: bool = False) -> None:
         """Add the turns that load the files into Apache.
 
-        Balancers that do not run start together. The others follow one at a time.
+        Balancers that do not run start together. The others follow one at a time, the holder of a VIP last.
         """
         actions = {host: self._cluster.nodes[host].validation["apache_action"] for host in self._balancers}
         starting = [host for host, action in actions.items() if action == "start"]
         running = [
             [host] for host, action in actions.items() if host not in starting and (action != "none" or is_forced)
         ]
+        running.sort(key=lambda hosts: bool(list_vips(self._cluster.nodes[hosts[0]].state)))
         for hosts in filter(None, [starting, *running]):
             turn = Turn(", ".join(hosts))
             for host in hosts:
                 arguments = LoadApache(files_index=self._get_files_index(host))
                 self._add_steps(Phase.LOAD_APACHE, _describe_load(self._cluster.nodes[host]), turn, {host: arguments})
+                self._watches.note_load(host, arguments["files_index"])
+            if is_watched and any(actions[host] != "none" for host in hosts):
+                self.steps += self._watches.plan(self.steps[-1])
 
     def _build_drain_arguments(self, names: list[str], url: str, needs_spare: bool) -> Drain:
-        """Return the arguments with which mod_jk_worker drains these workers.
-
-        Sessions that are replicated go on elsewhere. Other users get time to finish.
-        """
-        return Drain(
-            names=names,
-            url=self._params["status_url"] or url,
-            activation="stopped" if self.has_cluster else "disabled",
-            drain_seconds=self._params["drain_seconds"],
-            quiet_seconds=0 if self.has_cluster else self._params["quiet_seconds"],
-            spare_seconds=self._params["settle_timeout"] if needs_spare else 0,
-        )
+        return build_drain(self._params, names, url, has_cluster=self.has_cluster, needs_spare=needs_spare)
 
     def _plan_drain_before_removal(self, leaving: list[str]) -> None:
         """Add a turn that lets the users of leaving instances finish, if their sessions are not replicated."""
@@ -278,7 +279,8 @@ class RollingChange:
                 effects = [*self._check_session_write_loss(ids), self._describe_session_loss(ids)]
                 clients = join_effects(effects if has_spare else [_INTERRUPTION, *effects])
             turn = Turn(", ".join(ids))
-            self._add_steps(Phase.REMOVE, Row(turn.name, action, _LEAVES, clients), turn, {acting_host: arguments})
+            row = Row(turn.name, action, _LEAVES, clients)
+            self._add_steps(Phase.REMOVE, row, turn, {acting_host: arguments}, is_final=not is_member)
             if not is_member:
                 row = Row(host, "remove its secrets", _LEAVES)
                 secrets = RemoveSecrets(hosts=[arguments["target"]])
@@ -355,8 +357,8 @@ class RollingChange:
             start=_to_instance_names(batch.start),
             remove=_to_instance_names(batch.remove),
             write=[],
-            healthy=_to_instance_names(
-                [name for name in batch.start if name in states and not states[name]["problems"]]
+            has_spare=all(
+                self.rollout.list_spare_instances(batch.ids, path) for path in self.rollout.list_served_paths(batch.ids)
             ),
             failing=sorted({page for state in states.values() for page in state["failing"] if fails_everywhere(page)}),
             peers=[peer for peer in self._peers if peer["id"] in peers],
@@ -405,6 +407,7 @@ class RollingChange:
         """Add the turns that drain and restart one batch of instances. Their steps share one row."""
         rollout = self.rollout
         name = ", ".join(batch.start)
+        first = len(self.steps)
         balancers = {host: parse_rendered(config["steps"][0]) for host, config in self._balancers.items()}
         effects = [
             *list_restart_effects(rollout, batch, self._parsed, balancers),
@@ -446,7 +449,10 @@ class RollingChange:
         self._add_steps(Phase.LOAD_APACHE, row, Turn(name), stops)
         peers = [other for other in rollout.list_clustered_instances() if other not in batch.ids]
         turn = Turn(name)
-        self._add_restart(row, turn, self._build_restart_arguments(batch, peers))
+        restart = self._build_restart_arguments(batch, peers)
+        self._add_restart(row, turn, restart)
+        step = self.steps[-1]
+        seconds = self._watches.compute_seconds(batch)
         rollout.finish(batch)
         self._finished.update(batch.ids)
         activations = {
@@ -456,3 +462,9 @@ class RollingChange:
             for host, entry in entries.items()
         }
         self._add_steps(Phase.ACTIVATE, row, turn, activations)
+        self._watches.note_restart(batch, restart["failing"])
+        for host, activation in activations.items():
+            self._watches.note_load(host, activation["index_on_success"])
+        self.steps += self._watches.plan(step, seconds)
+        if any(UPGRADED in self._reasons[name] for name in batch.start):
+            self.steps[first:] = [replace(step, is_final=step.row == row) for step in self.steps[first:]]

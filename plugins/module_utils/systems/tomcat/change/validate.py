@@ -65,6 +65,7 @@ def validate(run: Run, config: Config) -> Validation:
         ending_sites=[],
         tomcat_changes=[],
         apache_changes=[],
+        digests={},
         is_recorded=read_record(config["record_file"]) == config["expected"],
         message_formats={},
         tmpfiles="",
@@ -211,6 +212,7 @@ def _check_instances(run: Run, config: TomcatConfig, validation: Validation) -> 
         else:
             validation["instances"][name] = reasons
         validation["tomcat_changes"] += list_changes(file_set, config["secret_file"])
+        validation["digests"].update(file_set.compute_digests())
         diffs = file_set.build_diffs([server.secret, _read_live_secret(instance) or ""])
         validation["diffs"] += [diff for diff in diffs if diff not in validation["diffs"]]
         listeners = [listener for listener, _line in server.listeners]
@@ -334,4 +336,5 @@ def _check_apache(run: Run, config: BalancerConfig, validation: Validation) -> N
         validation["units"].append(service_name)
     if action != "none":
         validation["apache_changes"] = list_changes(apache.files)
+        validation["digests"].update(apache.files.compute_digests() if apache.is_installed else {})
         validation["diffs"] += apache.files.build_diffs(apache.secrets)

@@ -1,10 +1,11 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Files that change together, and can be rolled back together. All paths are absolute."""
+"""Files that change together. All paths are absolute."""
 
 from __future__ import annotations
 
 import grp
+import hashlib
 import os
 import re
 import stat
@@ -12,18 +13,16 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Optional
 
+from ....checkpoint.types import ABSENT
 from ....host.deletion import remove_file
 from ....host.files import diff_texts, read_bytes, write_atomically
-from ....host.paths import UnsafePathError, make_directories, open_parent
+from ....host.paths import make_directories, open_parent
 from ....parsing.text import decode_text, encode_text
 from ....pipeline.rendered_files import mask_secrets
-from ....programs.stored import format_stored, parse_stored
-from ....trust.files import describe_unsafe_files, format_refusal
 
-#: The content of a symbolic link is this prefix and its target. Rollback files store it that way.
+#: The content of a symbolic link is this prefix and its target.
 _LINK = "-> "
 #: An attribute of server.xml or a directive of workers.properties whose value is a secret.
-_ROLLBACK_FORMAT = 1
 _SECRET = re.compile(r"""(?i)((?:secret|pass|password|key)[ \t]*=[ \t]*)("[^"]*"|'[^']*'|.*)""")
 
 
@@ -42,6 +41,12 @@ class File:
     def text(self) -> Optional[str]:
         """The content as ``read_path`` returns it."""
         return _LINK + self.target if self.target else self.content
+
+    @property
+    def digest(self) -> str:
+        """Its entry in ``Scope.files``."""
+        text = self.target or self.content
+        return ABSENT if text is None else hashlib.sha256(encode_text(text)).hexdigest()
 
 
 def read_path(path: str) -> Optional[str]:
@@ -71,11 +76,10 @@ def write_path(path: str, text: Optional[str], mode: int = 0o644, group: str = "
 
 
 class FileSet:
-    """Files by their paths. ``rollback_file`` keeps what they have replaced, until the change is committed."""
+    """Files by their paths."""
 
-    def __init__(self, files: Mapping[str, File], rollback_file: str) -> None:
+    def __init__(self, files: Mapping[str, File]) -> None:
         self.files = dict(files)
-        self.rollback_file = rollback_file
 
     def list_differing_paths(self) -> list[str]:
         """Return the paths whose content, mode or owner has to change."""
@@ -95,41 +99,17 @@ class FileSet:
                 diffs.append(mask_secrets(_SECRET.sub(r"\1***", diff), secrets))
         return diffs
 
+    def compute_digests(self) -> dict[str, str]:
+        """Return the new ``File.digest`` of each path that has to change."""
+        return {path: self.files[path].digest for path in self.list_differing_paths()}
+
     def write(self) -> list[str]:
-        """Write the files, and return the paths that changed.
-
-        What an earlier call has saved stays saved until ``commit``: its files have not been seen to work.
-        """
+        """Write the files, and return the paths that changed."""
         changed_paths = self.list_differing_paths()
-        if changed_paths:
-            backups = {path: (read_path(path), *_read_mode_and_group(path)) for path in self.files}
-            backups.update(self._read_backups())
-            write_path(self.rollback_file, format_stored(backups, _ROLLBACK_FORMAT), mode=0o600)
-            for path in changed_paths:
-                file = self.files[path]
-                write_path(path, file.text, file.mode, file.group)
+        for path in changed_paths:
+            file = self.files[path]
+            write_path(path, file.text, file.mode, file.group)
         return changed_paths
-
-    def roll_back(self) -> list[str]:
-        """Restore the files of the last ``commit``, and return the paths that changed."""
-        changed_paths = []
-        for path, (text, mode, group) in self._read_backups().items():
-            if (read_path(path), *_read_mode_and_group(path)) != (text, mode, group):
-                write_path(path, text, mode, group)
-                changed_paths.append(path)
-        self.commit()
-        return changed_paths
-
-    def _read_backups(self) -> dict[str, tuple[Optional[str], int, str]]:
-        if reason := describe_unsafe_files([self.rollback_file]):
-            raise UnsafePathError(format_refusal(f"the files that {self.rollback_file} names are restored", reason))
-        text = read_path(self.rollback_file) or "{}"
-        backups: dict[str, tuple[Optional[str], int, str]] = parse_stored(text, self.rollback_file, _ROLLBACK_FORMAT)
-        return backups
-
-    def commit(self) -> None:
-        """Make the present files the ones that a later ``roll_back`` restores."""
-        write_path(self.rollback_file, None)
 
 
 def _is_different_on_disk(path: str, file: File) -> bool:
@@ -147,14 +127,3 @@ def _find_gid(group: str) -> int:
         return grp.getgrnam(group).gr_gid
     except KeyError:
         return 0
-
-
-def _read_mode_and_group(path: str) -> tuple[int, str]:
-    """Return mode and group of a file. A link or a missing file gets the defaults."""
-    if os.path.islink(path) or not os.path.exists(path):
-        return 0o644, ""
-    status = os.stat(path)
-    try:
-        return stat.S_IMODE(status.st_mode), grp.getgrgid(status.st_gid).gr_name
-    except KeyError:
-        return stat.S_IMODE(status.st_mode), ""

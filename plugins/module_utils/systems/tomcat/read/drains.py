@@ -34,13 +34,14 @@ def record_activation_change(members: Sequence[BalancerMember], is_temporary: bo
     drains = read_temporary_drains()
     activations = {member.name: member.activation for member in members}
     if is_temporary:
-        _write_drains({**activations, **drains})
+        write_drains({**activations, **drains})
     elif drains:
-        _write_drains({name: drains[name] for name in drains.keys() - activations.keys()})
+        write_drains({name: drains[name] for name in drains.keys() - activations.keys()})
 
 
-def _write_drains(drains: Mapping[str, str]) -> None:
-    write_path(TEMPORARY_FILE, format_stored({"workers": drains}, _FORMAT))
+def write_drains(drains: Mapping[str, str]) -> None:
+    """Record the drains of the role: worker -> the activation that it gets afterwards. Raises OSError."""
+    write_path(TEMPORARY_FILE, format_stored({"workers": drains}, _FORMAT) if drains else None)
 
 
 def clear_temporary_drains() -> None:

@@ -92,7 +92,7 @@ class _RootHandler(urllib.request.HTTPHandler):
 
 def send_command(url: str, command: str, **arguments: object) -> str:
     """Return the answer of a status worker. No proxy is used. Raises OSError."""
-    handlers = [_RootHandler] if command == "update" and os.geteuid() == 0 else []
+    handlers = [_RootHandler] if command in ("update", "recover") and os.geteuid() == 0 else []
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), *handlers)
     try:
         with opener.open(f"{url}?{urlencode({'cmd': command, 'mime': 'prop', **arguments})}", timeout=10) as response:
@@ -108,6 +108,11 @@ def set_activation(url: str, member: BalancerMember, activation: str) -> None:
     """Set the activation of a member until the next reload. Raises OSError."""
     arguments = {"from": "list", "w": member.balancer, "sw": member.name, "vwa": _ACTIVATION_NUMBERS[activation]}
     send_command(url, "update", **arguments)
+
+
+def mark_for_recovery(url: str, member: BalancerMember) -> None:
+    """Let the next request try a member that is in error. Raises OSError."""
+    send_command(url, "recover", w=member.balancer, sw=member.name)
 
 
 def read_members(url: str) -> list[BalancerMember]:

@@ -15,7 +15,8 @@ from ....pipeline.refusal import require_acceptance
 from ..change.effects import NOTHING, join_effects
 from ..change.gates import REPLICATION_CHANGES
 from ..change.phases import Phase
-from ..change.plan import plan_change
+from ..change.plan import build_expected, plan_change
+from ..change.watches import plan_node_watch
 from ..config.states import list_vips
 from ..config.values import list_rotated
 from ..types import TomcatCluster
@@ -47,9 +48,10 @@ def plan_restart(cluster: TomcatCluster) -> Plan:
     plan = _plan_with_consent(cluster.add_results(validation=validations))
     balancers = [host for host, state in states.items() if state["balancer"] and state["balancer"]["running"]]
     balancers.sort(key=lambda host: bool(list_vips(states[host])))
-    reloads = [
-        Step(Phase.RELOAD_APACHE, host, "restart Apache gracefully", _REASON, turn=Turn(host)) for host in balancers
-    ]
+    reloads = []
+    for host in balancers:
+        step = Step(Phase.RELOAD_APACHE, host, "restart Apache gracefully", _REASON, turn=Turn(host))
+        reloads += [step, plan_node_watch(step, host, build_expected(cluster)[host])]
     records = [step for step in plan.steps if step.phase is Phase.RECORD]
     steps = [*(step for step in plan.steps if step.phase is not Phase.RECORD), *reloads, *records]
     restarted = [f"{host}/{name}" for host, validation in validations.items() for name in validation["instances"]]

@@ -15,6 +15,7 @@ from ..config.mod_jk.types import TMPFILES_FILE, Layout
 from ..types import Config, Params
 
 _RETURN_NOTE = "all sessions end. The former Tomcats start together, and may wait a minute for each application"
+#: An interrupted run of version 3.0.0 or older leaves .previous.json.
 _SECRET_FILES = ("conf/server.xml", "conf/environment", "conf/Catalina/localhost/*.xml", ".previous.json")
 #: What else is in conf and lib is the operator's, such as a key store, and counts as data.
 _INSTANCE_FILES = (

@@ -11,6 +11,7 @@ from typing import Any
 from xml.etree import ElementTree
 
 import pytest
+from module_utils.checkpoint.store import compute_digest
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.config.catalina.parser import parse_environment
 from module_utils.systems.tomcat.config.catalina.war import inspect_archive, is_valid_name
@@ -143,7 +144,7 @@ def test_a_broken_archive_is_refused(tmp_path: Path) -> None:
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="files have to belong to root")
-def test_files_change_together_and_go_back_together(tmp_path: Path) -> None:
+def test_files_change_together_and_have_the_digests_that_a_checkpoint_finds(tmp_path: Path) -> None:
     (tmp_path / "stored").write_text("old")
     (tmp_path / "stored").chmod(0o640)
     (tmp_path / "gone").write_text("bye")
@@ -153,38 +154,11 @@ def test_files_change_together_and_go_back_together(tmp_path: Path) -> None:
         str(tmp_path / "gone"): File(),
         str(tmp_path / "link"): File(target="stored"),
     }
-    files_here = FileSet(desired_files, str(tmp_path / ".previous"))
+    files_here = FileSet(desired_files)
+    digests = files_here.compute_digests()
     assert sorted(files_here.write()) == sorted(desired_files)
     assert (tmp_path / "link").read_text() == "new"
     assert (tmp_path / "fresh").stat().st_mode & 0o777 == 0o640
     assert read_path(str(tmp_path / "gone")) is None
     assert files_here.list_differing_paths() == files_here.write() == []
-
-    again = FileSet({}, str(tmp_path / ".previous"))
-    assert sorted(again.roll_back()) == sorted(desired_files)
-    assert sorted(path.name for path in tmp_path.iterdir()) == ["gone", "stored"]
-    assert (tmp_path / "stored").read_text() == "old"
-    # who could not read it before can't now
-    assert (tmp_path / "stored").stat().st_mode & 0o777 == 0o640
-    assert again.roll_back() == []
-
-
-@pytest.mark.skipif(os.geteuid() != 0, reason="files have to belong to root")
-def test_a_rollback_restores_the_last_committed_files(tmp_path: Path) -> None:
-    path = tmp_path / "a"
-    path.write_text("first")
-
-    def write_file(text: str) -> FileSet:
-        file_set = FileSet({str(path): File(content=text)}, str(tmp_path / ".previous"))
-        file_set.write()
-        return file_set
-
-    # the second was interrupted, and it is unknown whether it worked
-    write_file("second")
-    write_file("third").roll_back()
-    assert path.read_text() == "first"
-    write_file("second").commit()
-    # it fails although nothing of it differs: the files are not the reason
-    assert write_file("second").roll_back() == []
-    write_file("third").roll_back()
-    assert path.read_text() == "second"
+    assert digests == {path: compute_digest(path) for path in desired_files}

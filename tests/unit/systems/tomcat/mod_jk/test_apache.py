@@ -6,15 +6,21 @@ from __future__ import annotations
 
 import dataclasses
 import itertools
+from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
+from module_utils.checkpoint import store
+from module_utils.checkpoint.steps import save_state
+from module_utils.checkpoint.types import Change, Restore, Scope
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.change.mod_jk.certificates import check_certificates
+from module_utils.systems.tomcat.change.mod_jk.restore import restore_apache
 from module_utils.systems.tomcat.change.mod_jk.service import Apache
 from module_utils.systems.tomcat.config.mod_jk import schema
 from module_utils.systems.tomcat.config.mod_jk.parser import find_worker
+from module_utils.systems.tomcat.config.mod_jk.types import RestoreApache
 from module_utils.systems.tomcat.read import drains, status
 from pipeline_run import ROOT
 from tomcat_cluster import make_application, parse_balancer
@@ -226,16 +232,63 @@ def test_what_apache_refuses_after_its_syntax_test_is_refused_first(
     assert local_apache.routes("/shop/") == BOTH
 
 
-def test_an_apache_that_ends_all_the_same_gets_its_files_back_at_once(
-    local_apache: Any, monkeypatch: pytest.MonkeyPatch
+def save_files(apache: Apache, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    monkeypatch.setattr(store, "DIRECTORY", str(tmp_path / "checkpoints"))
+    files = {path: [digest] for path, digest in apache.files.compute_digests().items()}
+    save_state(lambda _command: (0, "", ""), "tomcat", Change(id="1", hosts=[], since="", notes={}), Scope(files=files))
+    return list(files)
+
+
+def take_back(local_apache: Any, paths: list[str], stopped: list[str], **switched: str) -> str:
+    layout = local_apache.cluster.nodes["lb"].config["balancer"]["layout"]
+    arguments = RestoreApache(
+        layout=layout, restore=Restore(paths=paths), needs_restart=False, switched=switched, stopped=stopped, timeout=30
+    )
+    return restore_apache(local_apache.run, "tomcat", arguments)
+
+
+def test_an_apache_that_ends_all_the_same_says_why_at_once_and_serves_after_the_way_back(
+    local_apache: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     local_apache.serve()
     monkeypatch.setattr(Apache, "validate", lambda *_: ([], []))
     # it would not end if it waited for the timeout
-    failure = local_apache.balancer({"extra": "CustomLog /proc/a.log common"}, mod_jk_settle_timeout=600).apply()[1]
-    assert "/proc/a.log" in failure
-    assert failure.endswith("It has its former files back, and serves with them.")
+    apache = local_apache.balancer({"extra": "CustomLog /proc/a.log common"}, mod_jk_settle_timeout=600)
+    paths = save_files(apache, tmp_path, monkeypatch)
+    assert "/proc/a.log" in apache.apply()[1]
+    assert take_back(local_apache, paths, []) == ""
     assert local_apache.routes("/shop/") == BOTH
+
+
+def test_the_former_files_send_no_user_to_a_tomcat_that_still_has_the_change(
+    local_apache: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    local_apache.serve()
+    apache = local_apache.balancer({"extra": "Redirect 503 /shop"})
+    paths = save_files(apache, tmp_path, monkeypatch)
+    assert apache.apply() == (True, "")
+    with monkeypatch.context() as patch:
+        # Apache has to know it from its first request on, and not only from the status worker.
+        patch.setattr(status, "set_activation", lambda *_arguments: None)
+        assert take_back(local_apache, paths, ["app2"]) == ""
+    local_apache.wait(lambda: local_apache.routes("/shop/") == {"app1"})
+    assert drains.read_temporary_drains() == {"app2": "active"}
+    assert local_apache.balancer().files.list_differing_paths() == []
+    assert take_back(local_apache, [], [], app1="disabled") == ""
+    assert (local_apache.routes("/shop/"), drains.read_temporary_drains()) == ({"app2"}, {})
+
+
+def test_a_worker_in_error_is_tried_again_as_soon_as_its_tomcat_is_back(local_apache: Any) -> None:
+    local_apache.serve()
+    url = local_apache.balancer().parsed.status_url
+    member = status.read_members(url)[0]
+    port = {"w": member.balancer, "sw": member.name, "from": "list"}
+    status.send_command(url, "update", **port, vaprt=9)
+    local_apache.wait(lambda: local_apache.routes("/shop/") and not status.read_members(url)[0].is_healthy)
+    status.send_command(url, "update", **port, vaprt=member.port)
+    status.set_activation(url, member, "stopped")
+    assert local_apache.balancer().apply() == (True, "")
+    assert local_apache.problems() == []
 
 
 @pytest.mark.parametrize("value", ["x" * 60, "x" * 63, 0, 1, 8192, "A"], ids=lambda value: f"{value}"[:5])

@@ -14,7 +14,7 @@ from .....host.files import read_text
 from .....host.systemd import REVISION, find_staleness
 from .....pipeline.rendered_files import RenderedFile, add_header, format_mark
 from ...config.catalina import encryption, parser, war
-from ...config.catalina.types import CONTEXTS, MEMBERSHIP_CONTEXT, InstanceConfig, TomcatConfig
+from ...config.catalina.types import CONTEXTS, MEMBERSHIP_CONTEXT, UPGRADED, InstanceConfig, TomcatConfig
 from ...config.file_set import File, FileSet
 from ...read.units import InstanceUnit
 from ..sockets import list_open_files
@@ -38,7 +38,7 @@ def collect_files(config: TomcatConfig, name: str) -> FileSet:
     files[config["key_file"]] = File(is_hidden=True)
     if config["replication_key"]:
         files[config["key_file"]] = File(encryption.format_key_file(config["replication_key"]), 0o600, is_hidden=True)
-    return FileSet(files, f"{base}/.previous.json")
+    return FileSet(files)
 
 
 def _add_archive_context(file: RenderedFile, archive: str) -> str:
@@ -71,7 +71,7 @@ def list_restart_reasons(
         reasons.append("it was started from an earlier configuration")
     homes = (f"{instance['home']}/", "/usr/")
     if any(path.endswith(".jar (deleted)") and path.startswith(homes) for path in list_open_files(unit.pid)):
-        reasons.append("Tomcat was upgraded since it started")
+        reasons.append(UPGRADED)
     return reasons
 
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Restarts the Tomcat instances of this node with new files, or stops and disables them."""
+"""Restarts the Tomcat instances of this node with new or with their former files, or stops and disables them."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Optional
 
+from .....checkpoint.steps import restore_state
 from .....host.inspection import Inspector
 from .....host.listeners import has_connections
 from .....host.process import HostError, Run, poll
@@ -18,11 +19,21 @@ from .....host.process_unit import attach_process
 from .....host.systemd import ADMIN_DIR, systemctl
 from .....uninstall.record import record_predecessors
 from ...config.catalina.names import format_unit, is_found_unit
-from ...config.catalina.types import RESTART_MARK, CopyCheck, InstanceState, Membership, Peer, Restart, TomcatConfig
+from ...config.catalina.types import (
+    RESTART_MARK,
+    CopyCheck,
+    InstanceState,
+    Membership,
+    Peer,
+    Restart,
+    RestoreInstances,
+    TomcatConfig,
+)
 from ...config.file_set import write_path
 from ...read import membership
 from ...read.instances import END_SESSION, Pages, read_instance
 from ...read.journal import find_log_faults
+from ...read.state import read_record
 from ...read.tomcats import describe_unit, find_tomcats
 from ...read.units import InstanceUnit, find_instances, read_units
 from . import copies, unpacked
@@ -35,26 +46,18 @@ _NO_MEMBERSHIP = (
 
 
 def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_s: float) -> str:
-    """Restart instances with their new files, and roll back if one is not healthy. Return why it failed, or ''."""
+    """Restart instances with their new files. Return why one is not healthy, or ''."""
     errors = [error for name in (*restart["start"], *restart["write"]) for error in unpacked.check_mounts(config, name)]
     if errors := errors or _check_peers_reachable(restart["peers"]):
         return f"{'; '.join(errors)}. This host was not changed."
     service_name = config["service_name"]
     instances = config["instances"]
     names = [*restart["start"], *restart["remove"]]
-    were_running = [name for name, unit in find_instances(run, service_name).items() if name in names and unit.pid]
     file_sets = {name: collect_files(config, name) for name in restart["start"]}
-    pages = {
-        name: {
-            path: [page for page in context_pages if page not in restart["failing"]]
-            for path, context_pages in instances[name]["pages"].items()
-        }
-        for name in file_sets
-    }
+    pages = {name: _leave_out(instances[name]["pages"], restart["failing"]) for name in file_sets}
     marks = {name: f"{instances[name]['base']}/{RESTART_MARK}" for name in file_sets}
-    former_units = list(filter(is_found_unit, restart["remove"]))
     try:
-        _record_former_units(run, former_units)
+        _record_former_units(run, list(filter(is_found_unit, restart["remove"])))
         for name in restart["write"]:
             unpacked.remove_applications(instances[name]["base"], collect_files(config, name).write())
         # If the run breaks off after the stop, the next one must not take that for the stop of an operator.
@@ -66,9 +69,6 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
     refusal = ""
     try:
         for name, files in file_sets.items():
-            if name in restart["healthy"]:
-                # An interrupted run may have left a rollback file with older files.
-                files.commit()
             unpacked.remove_applications(instances[name]["base"], files.write())
         # Without running peers, all start at once. One that is slower would never get a session of these pages.
         errors = _start_instances(run, service_name, pages, timeout_s, "" if restart["peers"] else END_SESSION)
@@ -77,32 +77,50 @@ def restart_instances(run: Run, config: TomcatConfig, restart: Restart, timeout_
             errors = ["it has started without all sessions. A class in them has changed, or is not serializable"]
     except OSError as error:
         errors = [str(error)]
-    if not errors:
-        _try_systemctl(run, ["enable"], service_name, restart["start"])
-        _try_systemctl(run, ["disable"], service_name, restart["remove"])
-        for name, files in file_sets.items():
-            files.commit()
-            write_path(marks[name], None)
-        return ""
+    if errors:
+        if restart["has_spare"]:
+            _try_systemctl(run, ["stop"], service_name, restart["start"])
+        return f"{'; '.join(errors).rstrip('.')}. {refusal}".rstrip()
+    _try_systemctl(run, ["enable"], service_name, restart["start"])
+    _try_systemctl(run, ["disable"], service_name, restart["remove"])
+    for path in marks.values():
+        write_path(path, None)
+    return ""
 
-    _try_systemctl(run, ["stop"], service_name, restart["start"])
-    for name, files in reversed(file_sets.items()):
-        try:
-            unpacked.remove_applications(instances[name]["base"], files.roll_back())
-        except OSError as error:
-            errors.append(str(error))
-    remaining = _start_instances(run, service_name, {name: {} for name in were_running}, timeout_s)
-    if remaining := remaining + _start_former_units(run, former_units, timeout_s):
-        result = f"is not healthy: {'; '.join(remaining)}"
-    else:
-        result = "runs as it did before" if were_running or former_units else "is stopped, as it was before"
-        for name in marks.keys() & were_running:
-            write_path(marks[name], None)
-    return f"{'; '.join(errors)}. It has its former files back, and {result}. {refusal}".rstrip()
+
+def restore_instances(run: Run, checkpoint: str, instances: RestoreInstances) -> str:
+    """Give instances their former files, and start those that ran. Return why one is not healthy, or ''.
+
+    Raises HostError and OSError.
+    """
+    record = read_record(instances["record_file"])
+    pages = record["instances"] if record else {}
+    timeout_s = instances["timeout"]
+    bases = instances["bases"]
+    starting = [name for name in instances["start"] if name in bases]
+    marks = [f"{bases[name]}/{RESTART_MARK}" for name in starting]
+    for path in marks:
+        write_path(path, "")
+    restore_state(run, checkpoint, instances["restore"])
+    for base in bases.values():
+        paths = [path for path in instances["restore"].get("paths", ()) if path.startswith(f"{base}/")]
+        unpacked.remove_applications(base, paths)
+    asked = {name: _leave_out(pages.get(name, {}), instances["failing"]) for name in starting}
+    errors = _start_instances(run, instances["service_name"], asked, timeout_s, END_SESSION)
+    errors += _start_former_units(run, list(filter(is_found_unit, instances["start"])), timeout_s)
+    if errors:
+        return f"{'; '.join(errors).rstrip('.')}. That is with the former files, so the change may not be the cause"
+    for path in marks:
+        write_path(path, None)
+    return ""
+
+
+def _leave_out(pages: Pages, failing: Sequence[str]) -> Pages:
+    return {path: [page for page in context_pages if page not in failing] for path, context_pages in pages.items()}
 
 
 def _record_former_units(run: Run, units: Sequence[str]) -> None:
-    """Let a rollback and an uninstall start these Tomcats again. Raises HostError and OSError."""
+    """Let a way back and an uninstall start these Tomcats again. Raises HostError and OSError."""
     if units:
         for tomcat in find_tomcats(Inspector(run)):
             if tomcat.name in units and not tomcat.unit:
@@ -198,7 +216,7 @@ def _check_peers_reachable(peers: Sequence[Peer]) -> list[str]:
 def _try_systemctl(run: Run, arguments: Sequence[str], service_name: str, names: Sequence[str]) -> None:
     """Run systemctl on the units of these instances, and ignore a failure.
 
-    A failure must not prevent the rollback. Whether an instance runs is read from its unit afterwards.
+    Whether an instance runs is read from its unit afterwards.
     """
     if names:
         with contextlib.suppress(HostError):
@@ -206,7 +224,7 @@ def _try_systemctl(run: Run, arguments: Sequence[str], service_name: str, names:
 
 
 def _start_instances(
-    run: Run, service_name: str, pages: Mapping[str, Pages], timeout_s: float, cookie: str = ""
+    run: Run, service_name: str, pages: Mapping[str, Pages], timeout_s: float, cookie: str
 ) -> list[str]:
     """Start instances, wait until each answers for its pages, and return the errors."""
     with contextlib.suppress(HostError):

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Compares the Apache of this node with the rendered files, loads them, and rolls back if it does not serve."""
+"""Compares the Apache of this node with the rendered files, and loads them."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from collections.abc import Iterable
 from .....host import systemd
 from .....host.files import hash_file, read_exact_text, read_text
 from .....host.listeners import read_tcp_listeners
-from .....host.process import HostError, Run, poll
+from .....host.process import HostError, Run
 from .....pipeline.errors import suggest
 from .....pipeline.rendered_files import add_header, format_mark, locate_error, mask_secrets
 from .....pipeline.types import Unmet
@@ -29,7 +29,8 @@ from ...config.mod_jk.types import BalancerConfig
 from ...read import drains, status
 from ...types import ApacheAction
 from ..sockets import check_listeners
-from .sandbox import Sandbox, find_log_errors, open_sandbox
+from . import loading
+from .sandbox import Sandbox, open_sandbox
 
 _SERVER_LIMIT = re.compile(r"(?im)^[ \t]*ServerLimit\s+(\d+)")
 
@@ -57,7 +58,7 @@ class Apache:
         listen_lines = self._add_listeners()
         self._revision = self._compute_revision(listen_lines) + revision_suffix
         files[self._layout["generated_file"]] = File(self._format_generated_file(listen_lines))
-        self.files = FileSet(files, f"{self._layout['data_dir']}/.previous.json")
+        self.files = FileSet(files)
 
     @property
     def secrets(self) -> list[str]:
@@ -152,8 +153,7 @@ class Apache:
 
     def read_pid(self) -> int:
         """Return the id of Apache's main process, or 0."""
-        unit = systemd.read_unit(self._run, self._layout["service_name"], "ActiveState", "MainPID")
-        return systemd.get_main_pid(unit) if systemd.is_running(unit) else 0
+        return loading.read_pid(self._run, self._layout)
 
     def _find_wrong_activations(self) -> dict[status.BalancerMember, str]:
         """Return the members whose activation is wrong, with the right one: that of an operator, or of the files."""
@@ -228,75 +228,38 @@ class Apache:
         return errors, unmet
 
     def apply(self) -> tuple[bool, str]:
-        """Make Apache serve with the files, or roll back. Return whether it has changed, and why it failed, or ''."""
+        """Make Apache serve with the files. Return whether it has changed, and why it failed, or ''."""
         pid = self.read_pid()
         action = self.decide_action(pid)[0]
-        live_revision = self._read_written_revision()
-        if live_revision and status.read_revision(self._live.status_url) == live_revision:
-            # An interrupted run may have left a rollback file with older files.
-            self.files.commit()
         if action not in ("none", "activate"):
             errors, unmet = self.validate(pid)
             if messages := errors + [entry["message"] for entry in unmet]:
                 return False, f"{'; '.join(messages)}. This balancer was not changed."
             self._back_up_foreign_files()
             self.files.write()
-            if not self._load_files(action, self.parsed.status_url, self._revision):
-                failure = self._roll_back(was_running=bool(pid))
-                self._restore_manual_activations()
-                return True, failure
-            self.files.commit()
+            cause = loading.load_files(
+                self._run,
+                self._layout,
+                action,
+                self.parsed,
+                revision=self._revision,
+                timeout_s=self._config["settle_timeout"],
+            )
+            if cause:
+                if not pid:
+                    with contextlib.suppress(HostError):
+                        systemd.systemctl(self._run, "stop", self._layout["service_name"])
+                return True, f"Apache does not serve with the new files: {mask_secrets(cause, self.secrets)}."
         for member, activation in self._find_wrong_activations().items():
             status.set_activation(self.parsed.status_url, member, activation)
+            # A request may have failed while its Tomcat restarted. mod_jk would pass it over for recover_time.
+            if activation == "active" and not member.is_healthy:
+                status.mark_for_recovery(self.parsed.status_url, member)
         drains.clear_temporary_drains()
         return action != "none", ""
-
-    def _restore_manual_activations(self) -> None:
-        """Set the worker activations of operators again. The reload of a rollback has reset them."""
-        url = self._live.status_url
-        switched = self._config["switched"]
-        if url and switched:
-            for member in status.try_read_members(url) or ():
-                if member.name in switched:
-                    status.set_activation(url, member, switched[member.name])
-
-    def _read_written_revision(self) -> str:
-        return status.parse_revision(read_text(self._layout["generated_file"]))
-
-    def _load_files(self, verb: str, url: str, revision: str) -> bool:
-        """Run systemctl, and wait until Apache has loaded the files of ``revision``, but no longer than it lives."""
-
-        def has_loaded() -> bool:
-            return not revision or status.read_revision(url) == revision
-
-        try:
-            systemd.systemctl(self._run, verb, self._layout["service_name"])
-        except HostError:
-            return False
-        poll(lambda: has_loaded() or not self.read_pid(), bool, self._config["settle_timeout"], 0.1)
-        # After a reload, a process with the former files may still answer one request.
-        return bool(self.read_pid()) and poll(has_loaded, bool, 2, 0.1)
 
     def _back_up_foreign_files(self) -> None:
         for path in self.files.list_differing_paths():
             text = "" if os.path.islink(path) or path.endswith(".pem") else read_exact_text(path)
             if text and format_mark("mod_jk") not in text.partition("\n")[0]:
                 write_path(f"{path}.{time.strftime('%Y-%m-%d@%H:%M:%S')}~", text, 0o600)
-
-    def _roll_back(self, was_running: bool) -> str:
-        service_name = self._layout["service_name"]
-        logs = [self.parsed.main.get("jklogfile"), *glob.glob(f"{self._layout['log_dir']}/error?log")]
-        errors = find_log_errors(self._run(["tail", "--quiet", "--lines=4", *logs])[1])
-        errors += re.findall(r".*AH\d+.*", systemd.read_journal(self._run, service_name, 12))
-        self.files.roll_back()
-        if was_running:
-            url = parse_live_files(self._layout).status_url
-            revision = self._read_written_revision()
-            is_back = self._load_files("reload-or-restart", url, revision) or self._load_files("restart", url, revision)
-            result = "serves with them" if is_back else "does not serve with them either"
-        else:
-            with contextlib.suppress(HostError):
-                systemd.systemctl(self._run, "stop", service_name)
-            result = "is stopped, as it was before"
-        cause = mask_secrets(" | ".join(errors), self.secrets) or "no error in its logs"
-        return f"Apache does not serve with the new files: {cause}. It has its former files back, and {result}."

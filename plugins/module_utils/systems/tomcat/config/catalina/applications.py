@@ -87,7 +87,7 @@ def parse_application(entry: ApplicationEntry, directory: str, api: war.Api) -> 
         raise ValidationError(
             ErrorMessage(f"{where}: it needs a checksum, sha256: and 64 hexadecimal digits", "wrong-format")
         )
-    # Each content has its own file name, so that a rollback finds the former archive.
+    # Each content has its own file name, so that a way back finds the former archive.
     file_name = f"{name}-{match[1][:16]}.war"
     deployed = f"{directory}/{'jakarta-' if entry['convert'] else ''}{file_name}"
     return (

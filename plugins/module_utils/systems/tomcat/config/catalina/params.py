@@ -60,7 +60,7 @@ def parse_tomcat_params(variables: Variables, read_node_file: Callable[[str], by
     if archive:
         if archive.get("file"):
             archive["file"] = applications.check_local_file("tomcat_archive", archive["file"], archive["checksum"])[0]
-        # Each archive has its own directory, so that a rollback finds the former Tomcat.
+        # Each archive has its own directory, so that a way back finds the former Tomcat.
         name = os.path.basename(archive.get("url") or archive["file"]).removesuffix(".tar.gz")
         home = f"{variables['install_dir']}/{name}-{archive['checksum'].rpartition(':')[2][:12]}"
         api = ""

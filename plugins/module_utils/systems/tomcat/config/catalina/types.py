@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Literal, Optional, TypedDict, Union
 
+from .....checkpoint.types import Restore
 from .....host.files import FileEntry
 from .....pipeline.rendered_files import RenderedFile
 
@@ -20,6 +21,8 @@ MEMBERSHIP_CONTEXT = f"{CONTEXTS}/.steadfast.xml"
 OWN_FILES = ("conf/server.xml", "conf/environment", "conf/logging.properties", "conf/Catalina", MEMBERSHIP_DIR)
 #: below CATALINA_BASE: it exists from the moment at which the role stops an instance until that runs again
 RESTART_MARK = ".restarting"
+#: the reason for a restart after a package has replaced the program
+UPGRADED = "Tomcat was upgraded since it started"
 #: a shell pattern for the names of the stored archives
 ARCHIVES = f"*-{'[0-9a-f]' * 16}.war*"
 
@@ -393,11 +396,27 @@ class Restart(TypedDict):
     remove: list[str]
     #: instances that only get their files, because an operator has stopped them
     write: list[str]
-    #: those of ``start`` that are healthy now
-    healthy: list[str]
+    #: whether other Tomcats serve all that these serve now. Then one that fails is stopped.
+    has_spare: bool
     #: pages that need not answer afterwards
     failing: list[str]
     #: peers that have to be reachable, and to accept the instances as members
     peers: list[Peer]
     #: None if they need not have the sessions of their peers afterwards
     copy_check: Optional[CopyCheck]
+
+
+class RestoreInstances(TypedDict):
+    """The argument of the step restore_instances of the module tomcat_step. Instances are given by their names."""
+
+    service_name: str
+    #: It stops the instances, and gives them their former files.
+    restore: Restore
+    #: each instance of the role whose files come back -> its CATALINA_BASE
+    bases: dict[str, str]
+    #: those that ran before the change
+    start: list[str]
+    #: It has the pages that they have to serve, beside those that did not answer then.
+    record_file: str
+    failing: list[str]
+    timeout: int

@@ -145,7 +145,7 @@ def render_balancer(
     layout = params["layout"]
     backends = steps[0]
     declared = workers.declare_workers(params, backends)
-    # A module that is built gets its own file name, so that a rollback finds the former one.
+    # A module that is built gets its own file name, so that a way back finds the former one.
     suffix = "-" + params["source"]["checksum"].rpartition(":")[2][:12] if params["source"] else ""
     module_file = f"{layout['modules_dir']}/mod_jk{suffix}.so"
     load = render(JK_LOAD, LoadValues(module_file=module_file), layout["load_file"])

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from typing import TypedDict
 
+from .....checkpoint.types import Restore
 from .....host.client import Endpoint
 from .....pipeline.rendered_files import RenderedFile
 from ..catalina.types import Fault, Source
@@ -326,3 +327,18 @@ class BalancerState(TypedDict):
     #: why it is not known whether it serves
     unverified: list[str]
     not_checked: list[str]
+
+
+class RestoreApache(TypedDict):
+    """The argument of the step restore_apache of the module tomcat_step."""
+
+    layout: Layout
+    #: Apache loads its files if this has any.
+    restore: Restore
+    #: whether a reload would not do
+    needs_restart: bool
+    #: see ``BalancerConfig``
+    switched: dict[str, str]
+    #: the workers that must get no users yet
+    stopped: list[str]
+    timeout: int
