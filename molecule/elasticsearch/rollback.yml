@@ -20,7 +20,7 @@
         - name: Remove the data role from nodes that have shards
           roles: [master]
           moves_data: true
-          refusal: does not have the data role but has shard data.*previous files back, and is in the cluster again
+          refusal: TAKEN BACK.*does not have the data role but has shard data.*The former state serves again
         - name: Simulate an interrupted run and a disk that is not mounted
           at: "{{ groups.elasticsearch }}"
           shell: |

@@ -59,6 +59,11 @@ options:
     elements: str
     default: []
     version_added: 4.0.0
+  write_test:
+    description: Internal. Write a document into an index of its own, and delete that. Not in check mode.
+    type: bool
+    default: false
+    version_added: 4.0.0
   unreplicated_patterns:
     description: Internal. Patterns of the indices that are meant to have no replica.
     type: list
@@ -129,6 +134,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.repositories import read_contents
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.state import read_state
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.storage import read_accounts
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.writes import find_new_write_error
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.rules import node as health
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import State
 
@@ -160,6 +166,7 @@ def main() -> None:
             "repository": {"type": "str"},
             "repository_paths": {"type": "list", "elements": "str", "default": []},
             "unreplicated_patterns": {"type": "list", "elements": "str", "default": []},
+            "write_test": {"type": "bool", "default": False},
             **FACTS_OPTIONS,
         },
         supports_check_mode=True,
@@ -175,6 +182,8 @@ def main() -> None:
             state = read_state(node, rules["nothing" if is_accepted else module.params["expect"]], wait_s, parts)
         if state["problems"] and module.params["fail_on_problems"]:
             raise ValidationError(*state["problems"])
+        if module.params["write_test"] and state["master"] and not module.check_mode:
+            state["write_error"] = find_new_write_error(node)
         state["has_former_password"] = node.password != password
         state["accounts"] = read_accounts(node.service, module.params["repository_paths"])
         state["unreplicated_patterns"] = module.params["unreplicated_patterns"]

@@ -22,8 +22,9 @@ options:
       - V(idle) is like V(drained), but a shard may stay if it has a copy and no other place. V(undrained) ends that.
       - V(elected) makes the first of O(names) the master. O(voters) are then all other nodes that may vote.
       - V(tested) writes a document through this node, reads it from every copy, and deletes its index.
+      - V(noted) is internal. It does the same before a change, and notes on the node if that fails.
     type: str
-    choices: [limited, open, drained, gone, idle, undrained, elected, tested]
+    choices: [limited, open, drained, gone, idle, undrained, elected, tested, noted]
     required: true
   names:
     description: The names of the nodes.
@@ -58,12 +59,19 @@ EXAMPLES = r"""
     names: [es4]
 """
 
+from collections.abc import Callable
+
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change import allocation
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.api import Client
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import (
     LOGIN,
     run_on_node,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import LocalNode
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.writes import (
+    check_write,
+    note_writes,
 )
 
 
@@ -94,12 +102,15 @@ def main() -> None:
             client, module.params["names"], module.params["voters"], is_leaving=False
         ),
         "elected": lambda client: allocation.elect_master(client, module.params["names"][0], module.params["voters"]),
-        "tested": allocation.check_write,
+    }
+    tests: dict[str, Callable[[LocalNode], None]] = {
+        "tested": lambda node: check_write(node.client),
+        "noted": note_writes,
     }
     module: NodeModule = NodeModule(
         argument_spec={
             **LOGIN,
-            "state": {"type": "str", "choices": list(states), "required": True},
+            "state": {"type": "str", "choices": [*states, *tests], "required": True},
             "names": {"type": "list", "elements": "str", "default": []},
             "voters": {"type": "list", "elements": "str", "default": []},
             "check_disks": {"type": "bool", "default": True},
@@ -109,7 +120,14 @@ def main() -> None:
     )
     if module.params["state"] == "elected" and not module.params["names"]:
         module.fail_json(msg="names: give the node that is to be the master")
-    run_on_node(module, lambda node: {"changed": states[module.params["state"]](node.client), "is_done": True})
+
+    def change_cluster(node: LocalNode) -> dict[str, bool]:
+        state = module.params["state"]
+        if state in tests:
+            tests[state](node)
+        return {"changed": state in states and states[state](node.client), "is_done": True}
+
+    run_on_node(module, change_cluster)
 
 
 if __name__ == "__main__":

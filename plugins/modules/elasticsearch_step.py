@@ -11,21 +11,25 @@ module: elasticsearch_step
 short_description: Validate or change an Elasticsearch node
 version_added: 1.0.0
 description:
-  - Internal. The role C(elasticsearch) runs these steps. Only V(validate) and V(objects) run in check mode.
+  - Internal. The role C(elasticsearch) runs these steps. Only V(validate) runs in check mode.
 author: the steadfast.ha authors (@steadfast-ha)
 options:
   step:
     description: The step to run.
     type: str
-    choices: [validate, stage, test, stop, install, restore, finish, leave, objects, repositories, generate,
-      secrets, certificates, password]
+    choices: [validate, stage, test, stop, install, finish, leave, objects, revoke, repositories, generate,
+      secrets, certificates, password, restore_node, restore_objects, discard]
     default: validate
-  config: {description: The result of the step render., type: dict, required: true}
+  config: {description: "The result of the step render, or how to reach the node.", type: dict, required: true}
   arguments: {description: Arguments of the server until V(finish). For V(install)., type: str, default: ""}
   is_wiped: {description: Whether V(install) removes the data of the node., type: bool, default: false}
   texts: {description: "For V(certificates): CA, key and certificate.", type: list, elements: str, default: []}
   stage: {description: "For V(generate) and V(secrets): the stage of a rotation.", type: str, default: ""}
   secrets: {description: "For V(secrets): the result of V(generate).", type: dict}
+  checkpoint: {description: The name of the saved state. Empty without one., type: str, default: ""}
+  restore: {description: "For V(restore_node): the files and units that go back.", type: dict, default: {}}
+  starts: {description: Whether V(restore_node) starts the node., type: bool, default: true}
+  wait: {description: Seconds that it may then need to join., type: float, default: 120}
   former_password: {description: The password that V(password) logs in with., type: str}
 """
 
@@ -38,8 +42,7 @@ EXAMPLES = r"""
 
 RETURN = r"""
 validation: {description: See C(Validation) in C(types.py)., type: dict, returned: with step=validate}
-msg: {description: The result of the rollback., type: str, returned: with step=restore}
-differing: {description: The objects that differed., type: list, elements: str, returned: with step=objects}
+differing: {description: The objects that differed., type: list, elements: str, returned: with step=objects or revoke}
 secrets: {description: For the other nodes. The output does not show them., type: dict, returned: with step=generate}
 """
 
@@ -50,8 +53,13 @@ from typing import TypedDict
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import raise_errors
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change import apply, secrets
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change import (
+    apply,
+    saved_objects,
+    secrets,
+)
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.objects import apply_objects
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.restore import restore_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.validate import validate_config
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.config.generated import Secrets
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import run_on_node
@@ -66,7 +74,6 @@ class StepResult(TypedDict, total=False):
     """The result of the module."""
 
     changed: bool
-    msg: str
     validation: Validation
     #: the objects that had to be written
     differing: list[str]
@@ -82,7 +89,7 @@ def validate_files(module: NodeModule, node: LocalNode) -> StepResult:
 
 def stage_files(module: NodeModule, node: LocalNode) -> StepResult:
     """Prepare program, configuration, keystore and plugins in the staging directory."""
-    apply.stage_files(node, module.params["config"])
+    apply.stage_files(node, module.params["config"], module.params["checkpoint"])
     return {"changed": True}
 
 
@@ -92,9 +99,9 @@ def run_test_node(module: NodeModule, node: LocalNode) -> StepResult:
     return {"changed": False}
 
 
-def back_up_and_stop(module: NodeModule, node: LocalNode) -> StepResult:
-    """Copy the files of the node for a rollback, and stop it."""
-    apply.back_up_and_stop(node)
+def stop_node(module: NodeModule, node: LocalNode) -> StepResult:
+    """Save what the way back needs beside the files, and stop the node."""
+    apply.stop_node(node, module.params["checkpoint"])
     apply.give_keystore_to_root(node, module.params["config"])
     return {"changed": True}
 
@@ -105,13 +112,28 @@ def install_files(module: NodeModule, node: LocalNode) -> StepResult:
     return {"changed": True}
 
 
-def restore_files(module: NodeModule, node: LocalNode) -> StepResult:
-    """Start the node with its previous files, after a change has failed."""
-    return {"changed": True, "msg": apply.restore_files(node, module.params["config"]["settle_timeout"])}
+def take_node_back(module: NodeModule, node: LocalNode) -> StepResult:
+    """Give the node its former files, and start it."""
+    params = module.params
+    restore_node(node, params["checkpoint"], params["restore"], params["wait"], starts=params["starts"])
+    return {"changed": True}
+
+
+def take_objects_back(module: NodeModule, node: LocalNode) -> StepResult:
+    """Give the cluster the objects that the run has replaced."""
+    if foreign := saved_objects.restore_objects(node.client, module.params["checkpoint"]):
+        module.warn(f"This was not taken back, because somebody else has changed it since: {', '.join(foreign)}")
+    return {"changed": True}
+
+
+def discard_files(_module: NodeModule, node: LocalNode) -> StepResult:
+    """Remove the staged files and the downloads of a change that is taken back."""
+    apply.finish_change(node)
+    return {"changed": True}
 
 
 def finish_change(module: NodeModule, node: LocalNode) -> StepResult:
-    """Update the CA for clients. Remove the staged files, the backup and the downloads."""
+    """Update the CA for clients. Remove the staged files and the downloads."""
     apply.write_http_ca(node, module.params["config"])
     apply.finish_change(node)
     return {"changed": True}
@@ -124,8 +146,16 @@ def stop_leaving_node(_module: NodeModule, node: LocalNode) -> StepResult:
 
 
 def write_objects(module: NodeModule, node: LocalNode) -> StepResult:
-    """Write the templates, snapshot repositories, policies, roles and users that differ."""
-    differences = apply_objects(node.client, module.params["config"]["objects"], module.check_mode)
+    """Write the templates, snapshot repositories, policies, roles and users that differ. No password ends."""
+    params = module.params
+    differences = saved_objects.write_objects(node.client, params["config"]["objects"], params["checkpoint"])
+    return {"changed": bool(differences), "differing": differences}
+
+
+def revoke_passwords(module: NodeModule, node: LocalNode) -> StepResult:
+    """Give users their new passwords, and remove those that are to go."""
+    users = [row for row in module.params["config"]["objects"] if row["kind"] == "user"]
+    differences = apply_objects(node.client, users, is_check=False)
     return {"changed": bool(differences), "differing": differences}
 
 
@@ -178,26 +208,31 @@ STEPS: dict[str, Callable[[NodeModule, LocalNode], StepResult]] = {
     "validate": validate_files,
     "stage": stage_files,
     "test": run_test_node,
-    "stop": back_up_and_stop,
+    "stop": stop_node,
     "install": install_files,
-    "restore": restore_files,
     "finish": finish_change,
     "leave": stop_leaving_node,
     "objects": write_objects,
+    "revoke": revoke_passwords,
     "repositories": check_repositories,
     "generate": generate_secrets,
     "secrets": import_secrets,
     "certificates": load_certificates,
     "password": change_password,
 }
-CHECK_MODE_STEPS = ("validate", "objects")
+#: They get no rendered files.
+WAY_BACK_STEPS: dict[str, Callable[[NodeModule, LocalNode], StepResult]] = {
+    "restore_node": take_node_back,
+    "restore_objects": take_objects_back,
+    "discard": discard_files,
+}
 
 
 def main() -> None:
     """Run the module."""
     module = NodeModule(
         argument_spec={
-            "step": {"type": "str", "choices": list(STEPS), "default": "validate"},
+            "step": {"type": "str", "choices": [*STEPS, *WAY_BACK_STEPS], "default": "validate"},
             # It contains secrets. meta/runtime.yml routes this module to the action hide_arguments.
             "config": {"type": "dict", "required": True},
             "arguments": {"type": "str", "default": ""},
@@ -205,18 +240,24 @@ def main() -> None:
             "texts": {"type": "list", "elements": "str", "default": []},
             "stage": {"type": "str", "default": ""},
             "secrets": {"type": "dict", "no_log": False},
+            "checkpoint": {"type": "str", "default": ""},
+            "restore": {"type": "dict", "default": {}},
+            "starts": {"type": "bool", "default": True},
+            "wait": {"type": "float", "default": 120},
             "former_password": {"type": "str", "no_log": True},
         },
         supports_check_mode=True,
     )
     step = module.params["step"]
-    if step not in CHECK_MODE_STEPS:
+    if step != "validate":
         if module.check_mode:
             module.exit_json(skipped=True, msg="This step does not support check mode")
         # The user of the node has to read the unpacked files.
         os.umask(0o022)
 
     def run_step(node: LocalNode) -> StepResult:
+        if step in WAY_BACK_STEPS:
+            return WAY_BACK_STEPS[step](module, node)
         module.params["config"] = secrets.add_generated_password(module.params["config"], node.service)
         return STEPS[step](module, node)
 

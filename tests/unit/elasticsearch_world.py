@@ -54,7 +54,9 @@ def make_state(host: str = "es1", hosts: list[str] = HOSTS, **changes: Any) -> D
         "service_name": "elasticsearch", "process": None, "restart_error": "", "neighbours": [],
         "running": True, "is_listening": True, "is_foreign": False, "unreachable_members": {}, "log": "",
         "unit": "elasticsearch.service", "keys": ["u1"], "instance": "", "is_login_guessed": False, "is_leaving": False,
-        "not_checked": [], "start_programs": [], "files": None, "slow": None,
+        "not_checked": [], "start_programs": [], "files": None, "slow": None, "write_error": "",
+        "has_former_password": False,
+        "endpoints": [{"address": f"10.0.0.{host[-1]}", "port": 9200}],
         "joined": "/joined", "version": "7.17.28",
         "name": host, "master": "es1", "cluster_name": "steadfast", "cluster_uuid": "u1", "status": "green",
         "settings": {"transport.port": "9300", "discovery.seed_hosts": [f"10.0.0.{item[-1]}:9300" for item in hosts]},
@@ -64,6 +66,11 @@ def make_state(host: str = "es1", hosts: list[str] = HOSTS, **changes: Any) -> D
         "secrets": NO_SECRETS, "accounts": {"uid": 700, "used_uids": [], "repository_uids": []}, **changes,
     }  # fmt: skip
     return {**node_state, "pid": 7 if node_state["running"] else 0, "problems": check_node(node_state)}
+
+
+def list_stops(plan: Plan) -> list[str]:
+    """Return the hosts that stop one after the other."""
+    return [step.host for step in plan.steps if step.phase.key == "limit_allocation"]
 
 
 class FakeCluster:

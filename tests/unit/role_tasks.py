@@ -48,7 +48,7 @@ _UNLISTED_FILES = ("check_lock", "close_firewall")
 #: files that read the nodes or stop the run. They call each other, and change nothing.
 _READING_FILES = ("fail", "health", "plan", "plan_node", "retest", "check_node", "next_round", "watch")
 #: phases that the shared task files carry out, or that have no task
-_SHARED_PHASES = ("next_round", "unchanged", "watch")
+_SHARED_PHASES = ("next_round", "unchanged", "watch", "watch_first")
 Variables = Mapping[str, Any]
 #: host -> the variables of its tasks
 _Hosts = Mapping[str, Variables]

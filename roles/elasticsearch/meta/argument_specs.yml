@@ -367,7 +367,7 @@ argument_specs:
       elasticsearch_work_dir:
         type: path
         default: /var/lib/steadfast-elasticsearch
-        description: The role's own directory, for downloads and for the new and previous files of a change. After you change it, remove the old one.
+        description: The role's own directory, for downloads and for the new files of a change. After you change it, remove the old one.
       elasticsearch_runtime_dir:
         type: path
         default: /run

@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Apply the new configuration to the node, and roll back on failure
+- name: Apply the new configuration to the node
   when: "'apply' in __cluster_steps"
   # When nodes change together, the others have to start although one fails.
   any_errors_fatal: false
@@ -11,6 +11,7 @@
       steadfast.ha.elasticsearch_step:
         config: "{{ __elasticsearch_config }}"
         step: stop
+        checkpoint: "{{ __cluster_plan.checkpoint }}"
 
     - name: Install the Elasticsearch package
       ansible.builtin.include_tasks: package.yml
@@ -39,13 +40,6 @@
         fail_on_problems: true
       when: "'start' in __cluster_steps"
   rescue:
-    - name: Start the node with its previous files
-      steadfast.ha.elasticsearch_step:
-        config: "{{ __elasticsearch_config }}"
-        step: restore
-      register: __elasticsearch_restored
-      failed_when: false
-
     - name: Allow shard allocation again
       module_defaults:
         group/steadfast.ha.elasticsearch: "{{ __cluster_steps.apply.via.login }}"
@@ -61,8 +55,7 @@
       ansible.builtin.fail:
         msg: >-
           {{ inventory_hostname }} did not come up: {{ ansible_failed_result.msg | default('a module has crashed') }}.
-          {{ __elasticsearch_restored.msg | default('It may not have its previous files back: a module has crashed') }}.
-          {% if __elasticsearch_allocation.is_done is not defined %}
+          {%- if __elasticsearch_allocation.is_done is not defined %}
           Shard allocation may still be limited, so that lost replicas are not replaced:
           {{ __elasticsearch_allocation.msg | default('a module has crashed') }}. Run the playbook again to allow it.
-          {% endif %}
+          {%- endif %}

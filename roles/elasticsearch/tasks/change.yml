@@ -5,6 +5,10 @@
 - name: Check the lock
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
+- name: Find out whether writes work before the change
+  ansible.builtin.include_tasks: note_writes.yml
+  when: "'note_writes' in __cluster_steps"
+
 - name: Stage the new files, and test them beside the running nodes
   ansible.builtin.include_tasks: ../../cluster/tasks/together.yml
   vars:
@@ -23,7 +27,7 @@
   ansible.builtin.include_tasks: allow_allocation.yml
   when: "'allow_allocation' in __cluster_steps"
 
-# In the plan: restart.
+# In the plan: restart; become the master.
 - name: Change one node at a time
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
   vars:
@@ -41,6 +45,19 @@
     step: repositories
   changed_when: false
   when: "'check_repositories' in __cluster_steps"
+
+- name: Watch the change before the steps that cannot be undone
+  ansible.builtin.include_tasks: ../../cluster/tasks/watch.yml
+  vars:
+    cluster_watched: watch_first
+  when: "'watch_first' in __cluster_plan.phases"
+
+# In the plan: revoke passwords; set passwords.
+- name: Replace passwords, and remove users
+  steadfast.ha.elasticsearch_step:
+    config: "{{ __elasticsearch_config }}"
+    step: revoke
+  when: "'revoke' in __cluster_steps"
 
 # In the plan: move its shards away, and stop; leave stopped, also at boot; remove its secrets.
 - name: Remove the nodes that leave

@@ -8,7 +8,7 @@
     enabled: "{{ __elasticsearch_config.enabled }}"
   when: "'boot' in __cluster_steps"
 
-- name: Remove the staged and the previous files
+- name: Remove the staged files
   steadfast.ha.elasticsearch_step:
     config: "{{ __elasticsearch_config }}"
     step: finish
@@ -18,4 +18,5 @@
   steadfast.ha.elasticsearch_step:
     config: "{{ __elasticsearch_config }}"
     step: objects
+    checkpoint: "{{ __cluster_plan.checkpoint }}"
   when: "'objects' in __cluster_steps"

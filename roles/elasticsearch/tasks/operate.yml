@@ -3,6 +3,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # The verbs.
+- name: Find out whether writes work before the change
+  ansible.builtin.include_tasks: note_writes.yml
+  when: "'note_writes' in __cluster_steps"
+
 # In the plan: move its shards to other nodes; exclude it from voting; wait until it has no shards; let it take shards, and vote; become the elected master.
 - name: Drain, undrain, or move the elected master
   module_defaults:

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 - name: Wait until the cluster can do without the node
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/drain.yml"
+  ansible.builtin.include_tasks: drain.yml
   when: "'limit_allocation' in __cluster_steps"
 
 - name: Restart the node
@@ -20,25 +20,17 @@
   steadfast.ha.elasticsearch_info:
     expect: joined
     wait: "{{ elasticsearch_settle_timeout }}"
-  register: __elasticsearch_restarted
+    fail_on_problems: true
+  # The rolling change stops the run with the reason, when allocation is allowed again.
+  register: __cluster_turn_result
+  failed_when: false
+  when: "'restart' in __cluster_steps"
 
-- name: Stop if the node has not come back
-  when:
-    - "'limit_allocation' in __cluster_steps"
-    - __elasticsearch_restarted.problems | length > 0
-  block:
-    - name: Let the other nodes replace its shards
-      module_defaults:
-        group/steadfast.ha.elasticsearch: "{{ __cluster_steps.limit_allocation.via.login }}"
-      steadfast.ha.elasticsearch_node:
-        state: open
-      delegate_to: "{{ __cluster_steps.limit_allocation.via.host }}"
-      failed_when: false
-
-    - name: Fail with the reason why the node did not start
-      ansible.builtin.fail:
-        msg: "{{ __elasticsearch_restarted.problems | join('; ') }}"
-
-- name: Wait until the shards have their copies again
-  ansible.builtin.import_tasks: "{{ role_path }}/tasks/wait_recovered.yml"
+- name: Allow shard allocation again
+  ansible.builtin.include_tasks: end_limit.yml
   when: "'limit_allocation' in __cluster_steps"
+
+# In a turn of its own.
+- name: Wait until the shards have their copies again
+  ansible.builtin.include_tasks: wait_recovered.yml
+  when: "'recover' in __cluster_steps"

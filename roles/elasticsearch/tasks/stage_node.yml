@@ -6,6 +6,7 @@
   steadfast.ha.elasticsearch_step:
     config: "{{ __elasticsearch_config }}"
     step: stage
+    checkpoint: "{{ __cluster_plan.checkpoint }}"
   when: "'stage' in __cluster_steps"
 
 - name: Start a test node with the new configuration

@@ -71,19 +71,14 @@ def test_a_first_run_is_planned_without_a_secret_in_its_output(
 
 
 @pytest.mark.parametrize(
-    ("restore", "allocation", "words"),
-    [
-        ({"msg": "It runs as before"}, {"is_done": True}, "It runs as before."),
-        ({"msg": "It runs as before"}, {"msg": "no master"}, "no master"),
-        ({}, {}, "previous files"),
-    ],
+    ("allocation", "words"), [({"is_done": True}, "a cause."), ({"msg": "no master"}, "no master"), ({}, "crashed")]
 )
-def test_the_message_of_a_failed_change_names_each_failed_step_of_the_rollback(
-    restore: dict[str, Any], allocation: dict[str, Any], words: str
+def test_the_message_of_a_failed_start_says_whether_allocation_is_still_limited(
+    allocation: dict[str, Any], words: str
 ) -> None:
-    *steps, failure = yaml.safe_load((ROLE / "tasks/apply.yml").read_text())[0]["rescue"]
-    results = {step.get("register", ""): result for step, result in zip(steps, (restore, allocation))}
+    step, failure = yaml.safe_load((ROLE / "tasks/apply.yml").read_text())[0]["rescue"]
+    results = {step["register"]: allocation}
     template = jinja2.Template(failure["ansible.builtin.fail"]["msg"], undefined=jinja2.StrictUndefined)
-    message = template.render(results, inventory_hostname="es1", ansible_failed_result={"msg": "x"} if restore else {})
+    message = template.render(results, inventory_hostname="es1", ansible_failed_result={"msg": "a cause"})
     assert words in message
     assert ("allocation may still be limited" in message) == ("is_done" not in allocation)

@@ -120,6 +120,7 @@ EXAMPLES: dict[str, Example] = {
     "voting-exclusions": in_state(excluded_voters=["es4"]),
     "recovery-waits": in_state(is_waiting_for_nodes=True),
     "writes-blocked": in_state(flooded_indices=["shop"]),
+    "write-fails": in_state(write_error="403 cluster_block_exception"),
     "shards-unassigned": in_state(unassigned=[{"shard": "a[0]", "holders": [], "kind": "stuck", "why": "a disk"}]),
     "no-replica": in_state(placements=placed("es1")),
     "copies-on-one-machine": build_shared_machine,

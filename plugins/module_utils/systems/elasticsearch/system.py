@@ -9,6 +9,7 @@ from ...pipeline.system import System
 from ...pipeline.types import Arguments, StateQuery
 from .adopt import variables
 from .change import check, gates, packages, plan
+from .change.transaction import TRANSACTION
 from .config import params, render, values
 from .config.declared import list_unreplicated_patterns
 from .read import cluster, members
@@ -47,6 +48,7 @@ ELASTICSEARCH: System[Params, State, Values, Config, Validation] = System(
     check_configs=check.check_configs,
     plan_change=plan.plan_change,
     describe_footprint=describe_footprint,
+    transaction=TRANSACTION,
     rules=RULES,
     gates=gates.GATES,
     list_members=members.list_members,

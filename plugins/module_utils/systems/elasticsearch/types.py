@@ -216,6 +216,8 @@ class NodeState(View, CommonState):
     unwritable_repositories: dict[str, str]
     #: the patterns of the inventory's index templates that ask for no replica
     unreplicated_patterns: list[str]
+    #: only in a watch: why a write through it fails
+    write_error: str
     files: Optional[Files]
     slow: Optional[Slow]
 

@@ -89,11 +89,11 @@ CHANGES: list[tuple[str, object, str]] = [
     ("zone", "HOST", "shards may move"),
     ("wipe_data", "lose the data of es3, id-es3", NOTHING),
     ("plugins", [], "requests that use analysis-icu fail"),
-    ("address", "_eth1_", "no longer listens on 10.0.0.2"),
+    ("address", "_eth1_", "refused: no longer listens on 10.0.0.2"),
     ("transport_address", "_eth1_", NOTHING),
     ("cluster_network_enabled", True, NOTHING),
-    ("bind", ["_local_"], "no longer listens on 10.0.0.2"),
-    ("http_port", 9201, "port 9200 ends"),
+    ("bind", ["_local_"], "refused: no longer listens on 10.0.0.2"),
+    ("http_port", 9201, "refused: port 9200 ends"),
     ("transport_port", 9301, "refused: split-during-change"),
     ("config", {"action.auto_create_index": False}, "other answers .action.auto_create_index"),
     ("config", {"indices.recovery.max_bytes_per_sec": "60mb"}, NOTHING),
@@ -104,7 +104,7 @@ CHANGES: list[tuple[str, object, str]] = [
     ("snapshot_repositories", {"backup": {}}, "snapshots change"),
     ("snapshot_policies", {"nightly": {}}, "snapshots change"),
     ("security_enabled", False, "refused: security"),
-    ("http_tls", {}, "they have to use http$"),
+    ("http_tls", {}, "refused: they have to use http[.]"),
     ("http_tls", {**TLS, "cert_file": "/etc/elasticsearch/d"}, "trust another certificate"),
     ("security_roles", {"a": {}}, "may lose access"),
     ("users", {"shop": {**USER, "password": "another one"}}, "may lose access"),
@@ -194,17 +194,20 @@ def test_the_plan_names_the_effect_or_refuses(name: str, value: object, effect: 
 def test_a_template_has_the_effect_of_what_it_renders(tmp_path: Path) -> None:
     text = (role_docs.ROOT / "roles/elasticsearch/templates/elasticsearch.yml.j2").read_text()
     (tmp_path / "own").write_text(text.replace("{{ elasticsearch_http_port }}", "9201"))
-    assert describe_change({"config_template": f"{tmp_path}/own"}) == "port 9200 ends, use 9201"
+    assert describe_change({"config_template": f"{tmp_path}/own"}).count("shut out: port 9200 ends, use 9201") == 1
 
 
 def test_a_name_that_leaves_the_certificate_is_named(tmp_path: Path) -> None:
     for host in HOSTS:
         certificate.issue_certificate(str(tmp_path), "a", host, [host, "search.example"], 99)
-    assert describe_change({"ca_dir": str(tmp_path)}) == "its certificate is no longer valid for search.example"
+    assert "shut out: its certificate is no longer valid for search.example" in describe_change(
+        {"ca_dir": str(tmp_path)}
+    )
 
 
 def test_the_firewall_does_not_close_a_port_that_still_serves() -> None:
     changes = {"node_manage_firewall": True, "http_port": 9201}
     assert "the firewall would close port 9200" in describe_change(changes)
     opening = {"name": "all", "protocol": "tcp", "port": ["9200-9300"], "from": HOSTS}
-    assert describe_change({**changes, "firewall_openings": [opening]}) == "port 9200 ends, use 9201"
+    agreed = {**changes, "firewall_openings": [opening], "accept": "clients-must-change"}
+    assert describe_change(agreed) == "port 9200 ends, use 9201"

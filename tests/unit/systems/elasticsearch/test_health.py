@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from elasticsearch_world import HOSTS, STOPPED, FakeCluster, make_state
+from elasticsearch_world import HOSTS, STOPPED, FakeCluster, list_stops, make_state
 from fake_http import HttpRequest, serve_http
 from module_utils.systems.elasticsearch.read.api import Client, Credentials
 from module_utils.systems.elasticsearch.read.cluster import describe_cluster
@@ -26,7 +26,6 @@ from module_utils.systems.elasticsearch.rules.shards import (
     classify_unassigned,
     summarize_shards,
 )
-from pipeline_run import list_turns
 
 RECORDED = Path(__file__).parent / "recorded"
 YELLOW = json.loads((RECORDED / "yellow.json").read_text())
@@ -165,7 +164,7 @@ def test_a_rule_that_leaves_one_copy_fails_verify_and_a_change_needs_consent(
     assert health.check_node(cluster.states["es1"], has_absent=True) == []
     assert health.check_stop(cluster.states["es1"], "es1", 3) == health.check_no_worse(cluster.states["es1"], []) == []
     cluster.accept = "stops-last-copy" if is_failure else ""
-    assert len(list_turns(cluster.plan())) == 3
+    assert len(list_stops(cluster.plan())) == 3
 
 
 def test_the_summary_has_a_node_that_has_joined_after_the_others_were_read() -> None:

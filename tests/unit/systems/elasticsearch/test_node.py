@@ -14,10 +14,14 @@ from typing import Any
 
 import pytest
 from elasticsearch_world import FakeCluster
+from module_utils.checkpoint import store
+from module_utils.checkpoint.steps import compare_state, save_state
+from module_utils.checkpoint.types import ANY, Change, Restore, Scope
 from module_utils.host import files, ownership, systemd
 from module_utils.host.accounts import Account
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch.change import apply, disk, install, validate
+from module_utils.systems.elasticsearch.change import apply, disk, install, saved, validate
+from module_utils.systems.elasticsearch.change.restore import restore_node
 from module_utils.systems.elasticsearch.config import certificate
 from module_utils.systems.elasticsearch.config.parser import parse_settings
 from module_utils.systems.elasticsearch.config.service import Service
@@ -25,6 +29,7 @@ from module_utils.systems.elasticsearch.read import local
 from module_utils.systems.elasticsearch.read.local import LocalNode
 
 UNIT = "elasticsearch.service"
+CHECKPOINT = "elasticsearch"
 TOOLS = {
     "env": "",
     "plugin": 'mkdir "$(dirname "$0")/../plugins/$3"',
@@ -82,11 +87,19 @@ class FakeMachine:
     def apply_change(self, **variables: Any) -> None:
         config = self.make_config(**variables)
         before = self.read_active_files()
-        apply.stage_files(self.read_node(), config)
+        paths = [*saved.list_config_files(config["config_dir"]), self.service.unit_file]
+        change = Change(id=str(variables), hosts=["es1"], since="", notes={})
+        save_state(self.run, CHECKPOINT, change, Scope(files={path: [ANY] for path in paths}))
+        apply.stage_files(self.read_node(), config, CHECKPOINT)
         assert self.read_active_files() == before
-        apply.back_up_and_stop(self.read_node())
+        apply.stop_node(self.read_node(), CHECKPOINT)
         apply.install_files(self.read_node(), config, "", False)
         assert not validate.validate_config(self.read_node(), config)["is_different"]
+
+    def go_back(self) -> None:
+        difference = compare_state(self.run, CHECKPOINT)
+        assert difference
+        restore_node(self.read_node(), CHECKPOINT, Restore(paths=difference["changed"]), 0, starts=False)
 
     def read_active_files(self) -> dict[Path, bytes]:
         node = self.read_node()
@@ -101,6 +114,7 @@ BASE_VARIABLES = {"plugins": ["icu"], "keystore": {"a": "horse"}}
 @pytest.fixture
 def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> FakeMachine:
     monkeypatch.setattr(apply, "_describe_problems", lambda *_arguments: "")
+    monkeypatch.setattr(store, "DIRECTORY", f"{tmp_path}/checkpoints")
     monkeypatch.setattr(systemd, "STOP_MARK", f"{tmp_path}/stopped-")
     # All files stay those of the user of the test. test_hostile_accounts.py has real accounts.
     monkeypatch.setattr(Service, "account", Account(1, 1))
@@ -126,7 +140,7 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> FakeMachine:
     ],
     ids=str,
 )  # fmt: skip
-def test_every_kind_of_change_is_detected_applied_and_rolled_back(
+def test_every_kind_of_change_is_detected_applied_and_taken_back(
     machine: FakeMachine, variables: dict[str, Any]
 ) -> None:
     before = machine.read_active_files()
@@ -135,15 +149,15 @@ def test_every_kind_of_change_is_detected_applied_and_rolled_back(
     assert "horse" not in str(validation)
     machine.apply_change(**{**BASE_VARIABLES, **variables})
     assert machine.read_active_files() != before
-    assert "previous files back" in apply.restore_files(machine.read_node(), 0)
-    assert machine.read_active_files() == before
+    for _try in range(2):
+        machine.go_back()
+        assert machine.read_active_files() == before
 
 
-def test_upgraded_data_is_not_rolled_back(machine: FakeMachine) -> None:
+def test_upgraded_data_is_not_given_to_the_former_version(machine: FakeMachine) -> None:
     machine.apply_change(**BASE_VARIABLES, version="7.17.29")
     assert (machine.root / "opt/7.17.29/plugins/icu").is_dir()
     (machine.root / "var/lib/elasticsearch/_state/segments_1").write_bytes(COMMIT + b"7172999")
-    assert "cannot go back to 7.17.28" in apply.restore_files(machine.read_node(), 0)
     assert "cannot go back" in validate.validate_config(machine.read_node(), machine.make_config())["errors"][0]
 
 
@@ -214,11 +228,8 @@ def test_a_stop_by_the_role_does_not_count_as_manual(machine: FakeMachine) -> No
     )
     machine.properties = stopped_properties
     assert "systemctl start" in machine.read_node().describe_manual_stop()
-    assert apply.restore_files(machine.read_node(), 0) == "It has no previous files"
-    machine.apply_change(**BASE_VARIABLES, heap="1g")
-    assert apply.restore_files(machine.read_node(), 0).endswith("stays stopped")
     machine.properties = "ActiveState=active"
-    apply.back_up_and_stop(machine.read_node())
+    apply.stop_node(machine.read_node(), "")
     machine.properties = stopped_properties
     assert machine.read_node().describe_manual_stop() == ""
 

@@ -9,13 +9,13 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from elasticsearch_world import HOSTS, SECURED, STOPPED, FakeCluster, make_state
+from elasticsearch_world import HOSTS, SECURED, STOPPED, FakeCluster, list_stops, make_state
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.systems.elasticsearch.config.settings import ALLOCATION, EXCLUDED, LIMIT
 from module_utils.systems.elasticsearch.read.view import NO_VIEW
 from module_utils.systems.elasticsearch.rules.shards import MOVING, NO_PLACE, STUCK, VERSION
-from pipeline_run import ROOT, collect_arguments, list_turns
+from pipeline_run import ROOT, collect_arguments
 from role_tasks import list_tasks
 
 
@@ -104,13 +104,13 @@ def test_a_node_gets_the_secrets_of_another_one_in_its_own_row() -> None:
 
 def test_every_node_is_tested_first_and_the_master_restarts_last() -> None:
     plan = FakeCluster().plan()
-    assert list_tasks("elasticsearch", plan) == ["together", "rolling", "finish"]
-    assert list_turns(plan) == ["es2", "es3", "es1"]
+    assert list_tasks("elasticsearch", plan) == ["note_writes", "together", "rolling", "finish"]
+    assert list_stops(plan) == ["es2", "es3", "es1"]
     assert collect_arguments(plan, "test") == {host: {"is_early": True} for host in HOSTS}
 
 
 def test_only_the_allocation_limit_of_the_role_is_removed() -> None:
-    for value, tasks in ((LIMIT, ["allow_allocation"]), ("primaries", [])):
+    for value, tasks in ((LIMIT, ["note_writes", "allow_allocation"]), ("primaries", [])):
         cluster = FakeCluster().update_validations(action="none").update_states(cluster_settings={ALLOCATION: value})
         assert list_tasks("elasticsearch", cluster.plan()) == tasks
     assert "replicas back" in read_refusal(
@@ -129,7 +129,7 @@ def test_a_broken_node_can_be_changed_with_any_cluster_status() -> None:
             for host, fault in zip(HOSTS, node_faults):
                 cluster.update_states(host, **fault)
             plan = cluster.plan()
-            assert sorted(list_turns(plan)) == healthy_hosts
+            assert sorted(list_stops(plan)) == healthy_hosts
             assert list_hosts(plan, "at_once") == [host for host in HOSTS if host not in healthy_hosts]
 
 
@@ -148,7 +148,7 @@ def test_a_wrong_password_is_not_mistaken_for_a_cluster_that_is_down() -> None:
 def test_a_cluster_with_more_replicas_than_nodes_is_healthy_and_can_be_changed(size: int) -> None:
     shard = {"shard": "a[0]", "holders": HOSTS[:size], "kind": NO_PLACE, "why": ""}
     cluster = FakeCluster(HOSTS[:size]).update_states(unassigned=[shard], copies={"a": size})
-    assert len(list_turns(cluster.plan())) == size
+    assert len(list_stops(cluster.plan())) == size
     assert (cluster.plan().rows[0].clients == "no service until it is back") == (size < 3)
     assert list_tasks("elasticsearch", cluster.update_validations(action="none").plan()) == []
 
@@ -162,7 +162,7 @@ def test_a_node_that_the_quorum_needs_is_not_stopped() -> None:
 def test_a_change_that_splits_the_cluster_needs_an_allowed_full_restart(variables: dict[str, Any]) -> None:
     assert "-e ha_accept=split-during-change:" in read_refusal(FakeCluster(**variables))
     assert list_hosts(FakeCluster(**variables, accept="split-during-change").plan(), "at_once") == HOSTS
-    assert list_turns(FakeCluster(HOSTS[:1], **variables).plan()) == ["es1"]
+    assert list_stops(FakeCluster(HOSTS[:1], **variables, accept="clients-must-change").plan()) == ["es1"]
 
 
 def test_a_node_with_a_new_address_finds_the_others_at_their_old_ones() -> None:
@@ -240,7 +240,7 @@ def test_two_nodes_and_overriding_cluster_settings_get_warnings() -> None:
 
 def test_an_interrupted_upgrade_goes_on_with_a_node_that_is_not_upgraded() -> None:
     shard = {"shard": "late[0]", "holders": ["es2"], "kind": VERSION, "why": ""}
-    assert list_turns(FakeCluster().update_states(unassigned=[shard]).plan()) == ["es3", "es1", "es2"]
+    assert list_stops(FakeCluster().update_states(unassigned=[shard]).plan()) == ["es3", "es1", "es2"]
 
 
 def test_new_roles_must_not_prevent_a_quorum_or_a_rollback() -> None:

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from elasticsearch_world import SECURED, STOPPED, FakeCluster
+from elasticsearch_world import SECURED, STOPPED, FakeCluster, list_stops
 from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan
 from module_utils.pipeline.types import Request
@@ -21,7 +21,7 @@ from module_utils.systems.elasticsearch.config.certificate import (
 )
 from module_utils.systems.elasticsearch.config.settings import ALLOCATION, EXCLUDED, LIMIT
 from module_utils.systems.elasticsearch.system import ELASTICSEARCH
-from pipeline_run import collect_arguments, list_turns
+from pipeline_run import collect_arguments
 from role_tasks import list_tasks
 
 SET_STATE = "Drain, undrain, or move the elected master"
@@ -55,7 +55,7 @@ def test_a_restart_says_that_it_ends_the_limit_of_an_interrupted_run() -> None:
 
 
 def test_the_master_restarts_last_and_an_only_copy_needs_consent() -> None:
-    assert list_turns(plan(FakeCluster(), "restart")) == ["es2", "es3", "es1"]
+    assert list_stops(plan(FakeCluster(), "restart")) == ["es2", "es3", "es1"]
     assert not plan(FakeCluster(), "restart").consent
     assert "es2" in plan(FakeCluster().update_states(only_copies={"es2": ["logs"]}), "restart").consent
 
@@ -145,5 +145,6 @@ def test_a_new_password_is_set_without_a_new_certificate() -> None:
     cluster = FakeCluster(**SECURED).update_states(has_former_password=True)
     cluster.update_states(settings=cluster.start_run().render().nodes["es1"].config["settings"])
     assert list_tasks("elasticsearch", plan(cluster, "rotate", secrets=["password"]), "rotate") == [
-        "Replace the password"
+        "note_writes",
+        "Replace the password",
     ]

@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import secrets
 import time
 from collections.abc import Mapping, Sequence
 
@@ -172,27 +171,3 @@ def _read_master(client: Client) -> str:
         if error.status < 500:
             raise
         return ""
-
-
-def check_write(client: Client) -> bool:
-    """Write a document into an index of its own, read it from every copy, and delete the index.
-
-    Raises ApiError, and ValidationError if no index can be created.
-    """
-    if read_settings(client).get(ALLOCATION, "").lower() == "none":
-        raise ValidationError(f"writes to new indices fail. Remove the cluster setting {ALLOCATION}: none")
-    index = f"/steadfast-verify-{secrets.token_hex(4)}"
-    try:
-        client.call(
-            "PUT", index, {"settings": {"number_of_shards": 1, "auto_expand_replicas": "0-1"}}, extra_timeout_s=30
-        )
-        client.call("PUT", f"{index}/_doc/1", {"number": 1}, extra_timeout_s=30)
-        client.call(
-            "GET", f"/_cluster/health{index}", query={"wait_for_no_initializing_shards": "true"}, extra_timeout_s=30
-        )
-        # reads go to the copies in turn, unless they name one
-        for copy in client.call("GET", f"{index}/_search_shards")["shards"][0]:
-            client.call("GET", f"{index}/_doc/1", query={"preference": f"_prefer_nodes:{copy['node']}"})
-    finally:
-        client.call("DELETE", index, query={"ignore_unavailable": "true"}, extra_timeout_s=30)
-    return False

@@ -1,15 +1,17 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Changes the node of this machine: stages its new files, tests them, installs them, or rolls them back."""
+"""Changes the node of this machine: stages its new files, tests them, and installs them."""
 
 from __future__ import annotations
 
+import contextlib
 import os
 import time
-from collections.abc import Mapping
+from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
+from ....checkpoint import store
 from ....host import systemd
 from ....host.copies import copy_file, copy_tree
 from ....host.deletion import remove_file, remove_tree
@@ -25,23 +27,22 @@ from ....uninstall.record import forbid_return, list_running, record_predecessor
 from ..config import settings
 from ..config.checksum import check_checksum
 from ..config.entries import USER_FILES
-from ..config.service import EXTRACTED_CA, PACKAGE_HOME, ROLE_MARK, Service
+from ..config.service import EXTRACTED_CA, PACKAGE_HOME, ROLE_MARK, VENDOR_FILES, Service
 from ..read import by_hand, state
 from ..read.identity import read_identities
-from ..read.local import LocalNode, locate_node, read_version
-from ..read.previous import Locations, Previous, format_previous, locate_previous, read_previous
+from ..read.local import LocalNode, read_version
+from ..read.previous import Locations, Previous, format_previous, locate_previous
 from ..rules.node import check_joined
 from ..types import Config
-from . import disk, install, keystore, pkcs12
+from . import disk, install, keystore, pkcs12, saved
 
 _TEST_HEAP_MIB = 512
 _STOP_TIMEOUT_S = 300
-_VENDOR_FILES = ("jvm.options", "log4j2.properties")
 
 
 def list_desired_files(config: Config) -> dict[str, str]:
     """Return path -> text of the files that the role writes, with those of an archive that is unpacked."""
-    vendor_files = {name: read_text(f"{config['vendor_dir']}/{name}") for name in _VENDOR_FILES}
+    vendor_files = {name: read_text(f"{config['vendor_dir']}/{name}") for name in VENDOR_FILES}
     vendor_files["jvm.options"] = settings.relocate_jvm_paths(
         vendor_files["jvm.options"], config["data_dir"][0], config["log_dir"]
     )
@@ -69,14 +70,14 @@ def _set_permissions(service: Service, config_dir: str) -> None:
     for directory in (config_dir, f"{config_dir}/jvm.options.d"):
         make_directories(directory)
         set_owner(directory, "root", service.service_group, 0o3770)
-    store = Path(config_dir, keystore.FILE)
-    if store.is_symlink():
+    path = Path(config_dir, keystore.FILE)
+    if path.is_symlink():
         # the node's user could make root copy any file for it
         raise ValidationError(
             f"{keystore.FILE} is a symbolic link. Put the file itself into the directory of the configuration"
         )
-    if store.exists():
-        _write_file(service, str(store), read_bytes(str(store)))
+    if path.exists():
+        _write_file(service, str(path), read_bytes(str(path)))
 
 
 def _describe_problems(node: LocalNode, wait_s: float = 0) -> str:
@@ -84,12 +85,12 @@ def _describe_problems(node: LocalNode, wait_s: float = 0) -> str:
     return "; ".join(state.read_state(node, check_joined, wait_s)["problems"])
 
 
-def stage_files(node: LocalNode, config: Config) -> None:
+def stage_files(node: LocalNode, config: Config, checkpoint: str) -> None:
     """Prepare program, configuration, keystore and plugins in the staging directory. Raises ValidationError."""
     staging = node.service.staging_dir
     if not _describe_problems(node):
-        # Its present files work, so a rollback has to restore these.
         remove_tree(node.service.backup_dir)
+    store.save_entry(checkpoint, saved.STAGED, b"")
     for path, source in config["sources"].items():
         if os.path.exists(path) and (errors := check_checksum(path, source["checksum"], source.get("file", path))):
             os.unlink(path)
@@ -101,7 +102,7 @@ def stage_files(node: LocalNode, config: Config) -> None:
     for directory in dict.fromkeys(filter(os.path.isdir, (config["config_dir"], node.config_dir))):
         copy_tree(directory, staged_dir)
     _set_permissions(node.service, staged_dir)
-    for name in _VENDOR_FILES:
+    for name in VENDOR_FILES:
         if text := read_text(f"{staging}/package/etc/elasticsearch/{name}"):
             _write_file(node.service, f"{staged_dir}/{name}", encode_text(text))
     for path, text in list_desired_files(config).items():
@@ -168,15 +169,8 @@ def run_test_node(node: LocalNode, config: Config) -> None:
         unit.unlink()
 
 
-def _list_managed_paths(service: Service, config_dir: str) -> list[str]:
-    """Return the paths of the configuration files and the unit that a rollback restores."""
-    names = (*_VENDOR_FILES, keystore.FILE, EXTRACTED_CA, "jvm.options.d/steadfast.options", "elasticsearch.yml")
-    return [*(f"{config_dir}/{name}" for name in names), service.unit_file]
-
-
-def back_up_and_stop(node: LocalNode) -> None:
-    """Keep the files of the node for a rollback, and stop it. Raises ValidationError and HostError."""
-    backup = node.service.backup_dir
+def stop_node(node: LocalNode, checkpoint: str) -> None:
+    """Save where the node is, and its plugins. Then stop it. Raises ValidationError and HostError."""
     process = by_hand.find_process(node)
     # A unit that runs su is active, although the server is outside of it.
     former_unit = node.service.unit_name
@@ -185,23 +179,8 @@ def back_up_and_stop(node: LocalNode) -> None:
         if not list_running(node.run, [former_unit]):
             former_unit = process["unit"]
             record_predecessors(node.run, "elasticsearch", [former_unit])
-    if node.settings and read_version(node.home) and not os.path.exists(locate_previous(node.service)):
-        set_owner(disk.make_empty_dir(backup), mode=0o700)
-        existing_paths = list(filter(os.path.exists, _list_managed_paths(node.service, node.config_dir)))
-        for path in existing_paths:
-            copy_file(path, f"{backup}/{os.path.basename(path)}")
-        copy_tree(f"{node.home}/plugins", f"{backup}/plugins")
-        previous = Previous(
-            home=node.home,
-            config_dir=node.config_dir,
-            data_dir=node.data_dirs,
-            unit=former_unit,
-            version=read_version(node.home),
-        )
-        _write_file(node.service, locate_previous(node.service), format_previous(previous).encode())
-        if ROLE_MARK not in node.unit_text:
-            for path in existing_paths:
-                copy_file(path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
+    if node.settings and read_version(node.home):
+        _save_previous(node, former_unit, checkpoint)
     if process:
         node.run_checked("systemctl", "stop", process["unit"])
     if replace(node, server=None).unit["ActiveState"] != "inactive":
@@ -209,6 +188,24 @@ def back_up_and_stop(node: LocalNode) -> None:
     pid = node.server.pid if node.server else 0
     if not poll(lambda: not os.path.exists(f"/proc/{pid}/cwd"), bool, _STOP_TIMEOUT_S, 0.2):
         raise ValidationError(f"the stop of {former_unit} has not ended process {pid}")
+
+
+def _save_previous(node: LocalNode, unit: str, checkpoint: str) -> None:
+    """A node that the role has not made also keeps dated copies of its files."""
+    previous = Previous(
+        home=node.home, config_dir=node.config_dir, data_dir=node.data_dirs, unit=unit, version=read_version(node.home)
+    )
+    text = format_previous(previous).encode()
+    if checkpoint and store.read_entry(checkpoint, saved.NODE) is None:
+        copy_tree(f"{node.home}/plugins", disk.make_empty_dir(store.get_tree(checkpoint, saved.PLUGINS)))
+        store.save_entry(checkpoint, saved.NODE, text)
+    if os.path.exists(locate_previous(node.service)):
+        return
+    set_owner(disk.make_empty_dir(node.service.backup_dir), mode=0o700)
+    _write_file(node.service, locate_previous(node.service), text)
+    if ROLE_MARK not in node.unit_text:
+        for path in filter(os.path.exists, [*saved.list_config_files(node.config_dir), node.service.unit_file]):
+            copy_file(path, path + time.strftime(".%Y-%m-%d@%H:%M:%S~"))
 
 
 def give_keystore_to_root(node: LocalNode, config: Config) -> None:
@@ -240,69 +237,33 @@ def install_files(node: LocalNode, config: Config, arguments: str, is_wiped: boo
     # what plugins have brought, and what a previous directory of the configuration had
     _set_permissions(node.service, config_dir)
     copy_tree(f"{staging}/config", config_dir)
+    _set_permissions(node.service, config_dir)
     files.update({path: b"" for name in USER_FILES if not os.path.lexists(path := f"{config_dir}/{name}")})
     os.makedirs(node.service.runtime_dir, exist_ok=True)
     Path(node.service.arguments_file).write_text(f"ELASTICSEARCH_FORMING={arguments}\n", encoding="utf-8")
-    _replace_files(node, config, files, staging, data_dirs)
+    os.makedirs(node.service.unit_dir, exist_ok=True)
+    with replacing_files(node, config, f"{staging}/plugins", data_dirs):
+        for path, data in files.items():
+            _write_file(node.service, path, data)
+        node.run_checked("systemctl", "daemon-reload")
     write_http_ca(node, config)
 
 
-def _replace_files(
-    node: LocalNode, target: Locations, files: Mapping[str, bytes], source_dir: str, data_dirs: list[str]
-) -> None:
-    """Give a stopped node these files and the plugins of ``source_dir``, and move its data to ``target``."""
-    _set_permissions(node.service, target["config_dir"])
-    os.makedirs(node.service.unit_dir, exist_ok=True)
+@contextlib.contextmanager
+def replacing_files(node: LocalNode, target: Locations, plugins_dir: str, data_dirs: list[str]) -> Iterator[None]:
+    """Give a stopped node these plugins, and move its data to ``target``. The body writes its files."""
     plugins = f"{target['home']}/plugins"
     with open_directory(plugins) as directory:
         names = os.listdir(directory)
     for name in names:
         remove_tree(f"{plugins}/{name}")
-    copy_tree(f"{source_dir}/plugins", plugins)
+    copy_tree(plugins_dir, plugins)
     moves = disk.plan_moves(data_dirs, target["data_dir"])[0]
     if errors := disk.check_moves(moves, node.run):
         raise ValidationError(*errors)
     with disk.move_data(moves, node.run_checked, node.service.account):
-        for path, data in files.items():
-            _write_file(node.service, path, data)
-        node.run_checked("systemctl", "daemon-reload")
+        yield
     install.restore_selinux_labels(node, target["config_dir"], plugins)
-
-
-def restore_files(node: LocalNode, wait_s: float) -> str:
-    """Start the node with its previous files. Returns a sentence for the operator."""
-    backup = node.service.backup_dir
-    previous = read_previous(node.service)
-    if not previous:
-        return "It has no previous files"
-    versions = {identity["version"] for identity in read_identities(node.data_dirs).values()} - {
-        "",
-        previous["version"],
-    }
-    is_replaced = previous["home"] == PACKAGE_HOME and read_version(PACKAGE_HOME) != previous["version"]
-    if is_replaced or (versions and read_version(node.home) != previous["version"]):
-        return f"It keeps the new files: it is upgraded already, and cannot go back to {previous['version']}"
-    is_stopped_by_hand = bool(node.describe_manual_stop())
-    former_unit = previous["unit"]
-    if not is_stopped_by_hand and node.unit.get("LoadState") != "not-found":
-        node.stop()
-    if former_unit != node.service.unit_name:
-        node.run(["systemctl", "disable", node.service.unit_name])
-    backup_by_path = {
-        path: Path(backup, os.path.basename(path)) for path in _list_managed_paths(node.service, previous["config_dir"])
-    }
-    for path in (path for path, copy in backup_by_path.items() if not copy.exists()):
-        remove_file(path)
-    files = {path: copy.read_bytes() for path, copy in backup_by_path.items() if copy.exists()}
-    _replace_files(node, previous, files, backup, node.data_dirs)
-    node = locate_node(replace(node), previous["config_dir"])
-    if is_stopped_by_hand:
-        return "It has its previous files back, and stays stopped"
-    Path(node.service.arguments_file).touch()
-    node.run(["systemctl", "start", former_unit])
-    node = replace(node, service=replace(node.service, service_name=former_unit.removesuffix(".service")))
-    problems = _describe_problems(node, wait_s)
-    return "It has its previous files back, " + (f"but: {problems}" if problems else "and is in the cluster again")
 
 
 def write_http_ca(node: LocalNode, config: Config) -> None:
@@ -315,7 +276,7 @@ def write_http_ca(node: LocalNode, config: Config) -> None:
 
 
 def finish_change(node: LocalNode) -> None:
-    """Remove the staged files, backup and downloads. Record that the node has joined a cluster, if it has."""
+    """Remove the staged files and the downloads. Record that the node has joined a cluster, if it has."""
     for directory in (node.service.staging_dir, node.service.backup_dir, node.service.download_dir):
         remove_tree(directory)
     Path(node.service.arguments_file).unlink(missing_ok=True)

@@ -62,6 +62,36 @@ def list_node_effects(node: ElasticsearchNode) -> list[str]:
     return effects
 
 
+def list_revocations(differences: Sequence[str]) -> list[str]:
+    """Return those of the differences of objects that end a password."""
+    return [
+        phrase for phrase in differences if phrase.startswith("user ") and phrase.endswith(("password)", "(remove)"))
+    ]
+
+
+def list_ending_endpoints(node: ElasticsearchNode) -> list[str]:
+    """Return each ``ADDRESS:PORT`` at which a node may not listen after this run."""
+    old, new = node.state["settings"], node.config["settings"]
+    is_gone = node.config["is_leaving"] or get_http_port(old) != get_http_port(new)
+    if not (is_gone or _list_ending_addresses(old, new)):
+        return []
+    staying = [] if is_gone else to_list(get_first_setting(new, _HTTP_BIND))
+    endpoints = node.state["endpoints"]
+    return [f"{entry['address']}:{entry['port']}" for entry in endpoints if entry["address"] not in staying]
+
+
+def list_shutting_changes(node: ElasticsearchNode) -> list[str]:
+    """Return why the present clients of a node would no longer be served."""
+    old, new = node.state["settings"], node.config["settings"]
+    if not list_ending_endpoints(node):
+        # One address can have several names.
+        old = {name: value for name, value in old.items() if name not in _HTTP_BIND}
+    changes = _list_access_changes(old, new)
+    if names := node.values["lost_names"]:
+        changes.append(f"its certificate is no longer valid for {', '.join(names)}")
+    return changes
+
+
 def describe_object_effects(differences: Sequence[str]) -> str:
     """Return what clients notice of changed users, templates and repositories, given as "KIND NAME (CHANGE)"."""
     # A new template applies to clients at once. Any other new object waits until it is used.
@@ -75,18 +105,28 @@ def _list_all_roles(settings: Settings) -> list[str]:
     return get_roles(settings) + further_roles
 
 
-def list_client_changes(old: Settings, new: Settings) -> list[str]:
-    """Return what clients have to do differently when a node runs with ``new`` in place of ``old``."""
+def _list_ending_addresses(old: Settings, new: Settings) -> list[str]:
+    before, after = (to_list(get_first_setting(settings, _HTTP_BIND)) for settings in (old, new))
+    return [address for address in before if address not in after] if _ALL_ADDRESSES.isdisjoint(after) else []
+
+
+def _list_access_changes(old: Settings, new: Settings) -> list[str]:
+    """Return why a client that stays as it is cannot connect to a node with ``new`` in place of ``old``."""
     changes = []
     if get_http_port(old) != get_http_port(new):
         changes.append(f"port {get_http_port(old)} ends, use {get_http_port(new)}")
-    before, after = (to_list(get_first_setting(settings, _HTTP_BIND)) for settings in (old, new))
-    if _ALL_ADDRESSES.isdisjoint(after) and (ending := [address for address in before if address not in after]):
+    if ending := _list_ending_addresses(old, new):
         changes.append(f"it no longer listens on {', '.join(ending)}")
     if (old.get(HTTP_TLS) == "true") != (new.get(HTTP_TLS) == "true"):
         changes.append(f"they have to use {'https' if new.get(HTTP_TLS) == 'true' else 'http'}")
     if old.get(SECURITY) != "true" and new.get(SECURITY) == "true":
         changes.append("they need a password")
+    return changes
+
+
+def list_client_changes(old: Settings, new: Settings) -> list[str]:
+    """Return what clients have to do differently when a node runs with ``new`` in place of ``old``."""
+    changes = _list_access_changes(old, new)
     kept_roles = (*_list_all_roles(new), "master", "voting_only")
     # A node that has not been set up loses nothing.
     if old and (roles := [role for role in _list_all_roles(old) if role not in kept_roles]):

@@ -15,11 +15,24 @@ from ..rules.node import WAITS_FOR_NODES, check_joined, describe_unassigned
 from ..rules.shards import BLOCKED
 from ..types import ElasticsearchCluster, State
 from .check import is_port_open, locate_setting
+from .clients import list_shutting_changes
 
 _AT_ONCE = "All changed nodes restart at once, and clients are interrupted"
-SPLIT = Gate("split-during-change", "Changed and unchanged nodes would not work together", _AT_ONCE)
-NO_SAFE_STOP = Gate("no-safe-stop", "The cluster cannot spare a node, or that is not known", _AT_ONCE)
-CLOSES_PORT = Gate("firewall-closes-port", "The firewall would close a port that is still in use", _AT_ONCE)
+SPLIT = Gate(
+    "split-during-change", "Changed and unchanged nodes would not work together", _AT_ONCE, is_for_availability=True
+)
+NO_SAFE_STOP = Gate(
+    "no-safe-stop", "The cluster cannot spare a node, or that is not known", _AT_ONCE, is_for_availability=True
+)
+CLOSES_PORT = Gate(
+    "firewall-closes-port", "The firewall would close a port that is still in use", _AT_ONCE, is_for_availability=True
+)
+CLIENTS_MUST_CHANGE = Gate(
+    "clients-must-change",
+    "Clients need another port, address, protocol, name or password",
+    "Those that stay as they are get no answer, or are refused",
+    is_for_availability=True,
+)
 REMOVES_NODE = Gate("removes-node", "A node is in elasticsearch_leaving", "Its shards move away, and it stops")
 STOPS_LAST_COPY = Gate(
     LAST_COPY, "A node stops before its shards have another copy", "These shards are unavailable until it is back"
@@ -30,7 +43,7 @@ TARGET_LACKS_DISK = Gate(
     "The disks fill up to their watermarks. The other shards stay where they are, or are not restored",
     refusal="new",
 )
-GATES = (SPLIT, NO_SAFE_STOP, CLOSES_PORT, REMOVES_NODE, STOPS_LAST_COPY, TARGET_LACKS_DISK)
+GATES = (SPLIT, NO_SAFE_STOP, CLOSES_PORT, CLIENTS_MUST_CHANGE, REMOVES_NODE, STOPS_LAST_COPY, TARGET_LACKS_DISK)
 
 _OR_AT_ONCE = "Or accept that all changed nodes restart at once, with an interruption"
 _ROTATION_ADVICE = (
@@ -105,6 +118,24 @@ def check_stops(cluster: ElasticsearchCluster, view: NodeView, changing: Sequenc
             text = f"the firewall would close port {port} while it still serves there"
             remedy = f"For this run, name the old and the new port in elasticsearch_firewall_openings. {_OR_AT_ONCE}"
             yield CLOSES_PORT.refuse(host, text, remedy, subject=str(port))
+
+
+def check_clients(cluster: ElasticsearchCluster, hosts: Sequence[str]) -> Iterator[Finding]:
+    """Yield what shuts out the present clients of these hosts."""
+    for host in hosts:
+        if changes := list_shutting_changes(cluster.nodes[host]):
+            text = f"its present clients are shut out: {'; '.join(changes)}"
+            yield CLIENTS_MUST_CHANGE.refuse(host, text, "Keep the value, or prepare the clients first", subject=host)
+
+
+def check_passwords(differences: Sequence[str]) -> Iterator[Finding]:
+    """Yield the users whose clients have a password that ends. ``differences`` are those of the objects."""
+    for phrase in differences:
+        if phrase.startswith("user ") and phrase.endswith("password)"):
+            name = phrase.removeprefix("user ").rpartition(" (")[0]
+            text = f"the user {name} gets another password, and the former one stops working at once"
+            remedy = "For no interruption, add a second user, move the clients to it, and remove this one"
+            yield CLIENTS_MUST_CHANGE.refuse("", text, remedy, subject=name)
 
 
 def refuse_stop(host: str, reason: str, manual_stops: Sequence[str]) -> Finding:

@@ -155,15 +155,15 @@ def diff_object(desired_body: object, current_body: object) -> dict[str, tuple[s
     return {key: (", ".join(before.get(key, [])), ", ".join(after.get(key, []))) for key in keys}
 
 
-def apply_objects(client: Client, rows: Sequence[ApiObject], is_check: bool) -> list[str]:
+def apply_objects(client: Client, rows: Sequence[ApiObject], is_check: bool, *, revokes: bool = True) -> list[str]:
     """Write the templates, repositories, policies, roles and users that differ.
 
-    Return a description of each change, without values.
+    Return a description of each change, without values. For ``revokes``, see ``apply_user``.
     """
     differences = []
     for kind, name, body in ((row["kind"], row["name"], row["body"]) for row in rows):
         if kind == "user":
-            keys = apply_user(client, name, cast(User, body), is_check)
+            keys = apply_user(client, name, cast(User, body), is_check, revokes=revokes)
         else:
             current_body = find_object(kind, name, client.get(get_path(kind, name)))
             if current_body is None:

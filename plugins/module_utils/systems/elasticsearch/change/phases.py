@@ -6,9 +6,10 @@ from __future__ import annotations
 
 from typing import TypedDict
 
+from ....checkpoint.types import Restore
 from ....host.files import FileEntry
 from ....pipeline.plan import BasePhase
-from ..types import Source
+from ..types import ServiceOptions, Source
 
 
 class Phase(BasePhase):
@@ -28,8 +29,12 @@ class Phase(BasePhase):
     # The row that starts or restarts a node.
     STAGE = "stage"
     TEST = "test"
+    #: It has no row: it finds out whether the watches can ask for a write.
+    NOTE_WRITES = "note_writes"
     OUTSIDE = "outside"
     AT_ONCE = "at_once"
+    #: in a turn of its own, before that of the master
+    ELECT = "elect"
     #: Only in a turn. The limit ends with it.
     LIMIT_ALLOCATION = "limit_allocation"
     APPLY = "apply"
@@ -37,14 +42,24 @@ class Phase(BasePhase):
     PIN_PACKAGE = "pin_package"
     INSTALL_PACKAGE = "install_package"
     START = "start"
+    #: in the turn after that. It has no row.
+    RECOVER = "recover"
 
     ALLOW_ALLOCATION = "allow_allocation"
     BOOT = "boot"
     CLEAN_UP = "clean_up"
     OBJECTS = "objects"
     CHECK_REPOSITORIES = "check_repositories"
+    #: the watch before the steps that cannot be undone
+    WATCH_FIRST = "watch_first"
+    REVOKE = "revoke"
     MOVE_SHARDS = "move_shards"
     LEAVE = "leave"
+
+    # Only on a way back.
+    RESTORE_OBJECTS = "restore_objects"
+    RESTORE_NODE = "restore_node"
+    DISCARD = "discard"
 
     # The verbs drain, undrain and move; restart; backup, restore and restore_drill.
     NODE_STATE = "node_state"
@@ -165,10 +180,46 @@ class InstallPackage(TypedDict):
     is_file: bool
 
 
-class AllowAllocation(TypedDict):
+class AskNode(TypedDict):
     """The node that is asked."""
 
     login: Login
+
+
+class Recover(AskNode):
+    """The wait until the shards have their copies again."""
+
+    needs_copy: bool
+
+
+class Elect(AskNode):
+    """The node that becomes the master, and all others that may vote."""
+
+    names: list[str]
+    voters: list[str]
+
+
+class NodeAccess(ServiceOptions):
+    """What elasticsearch_step takes in place of the rendered files on a way back."""
+
+    user: str
+    password: str
+    config_dir: str
+
+
+class UseNode(TypedDict):
+    """A step of a way back."""
+
+    config: NodeAccess
+
+
+class RestoreNode(UseNode):
+    """The files of a node, and whether it runs with them."""
+
+    restore: Restore
+    starts: bool
+    #: seconds that it may need to join
+    wait: float
 
 
 class MoveShards(TypedDict):

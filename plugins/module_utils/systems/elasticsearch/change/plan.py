@@ -14,6 +14,7 @@ from ....pipeline.refusal import RefusalError
 from ....pipeline.rendered_files import format_location
 from ..config import settings
 from ..config.addresses import is_data_node, is_master_eligible
+from ..config.declared import UNKNOWN_OBJECTS
 from ..config.generated import BOOTSTRAP_PASSWORD, FIRST_USER
 from ..config.protection import OPEN_WARNING
 from ..config.render import CONFIG
@@ -26,9 +27,20 @@ from ..rules.shards import GIVEN_UP, MOVING
 from ..types import ClusterNode, ElasticsearchCluster, ElasticsearchNode
 from . import bootstrap, gates
 from .check import is_secured, list_members
-from .clients import describe_object_effects, list_node_effects
+from .clients import describe_object_effects, list_ending_endpoints, list_node_effects, list_revocations
+from .details import find_final_reason
 from .phases import Apply, Gate, MoveShards, Phase, Trial
-from .steps import allow_allocation, choose_via, end_allocation_limit, limit_allocation, plan_apply, plan_preparation
+from .steps import (
+    allow_allocation,
+    choose_via,
+    end_allocation_limit,
+    limit_allocation,
+    plan_apply,
+    plan_election,
+    plan_preparation,
+    plan_recovery,
+)
+from .watches import MASTER_WATCH_S, compute_watch_s, list_master_settings, plan_write_notes, watch_step
 
 _OWN_TEMPLATE_ADVICE = ". Your template needs the lines for security from that of the role"
 _SECRETS_ADVICE = (
@@ -102,6 +114,10 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         findings = [gates.refuse_stop(order[0], reason, stop_warnings) for reason in stop_errors[order[0]]]
     is_at_once = bool(findings)
     rolling_hosts = [] if is_at_once else order
+    # One consent is enough.
+    if not any(finding.rule == gates.SPLIT.name for finding in findings):
+        findings += gates.check_clients(cluster, [host for host in joined if host in staying])
+    findings += gates.check_passwords(_list_objects(cluster))
     findings += gates.check_blocked_replicas(view, [names[host] for host in rolling_hosts])
     together = [host for host in changing if host not in rolling_hosts]
     starting = [host for host in together if host not in stopped]
@@ -152,10 +168,10 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     steps += _plan_objects(change)
     if not is_new and any(not nodes[host].validation["identity"] for host in starting):
         steps.append(Step(Phase.CHECK_REPOSITORIES, change.first.host))
-    if leaving:
-        steps += _plan_leaving(change, leaving, eligible)
+    last_steps = [*_plan_revocations(change), *(_plan_leaving(change, leaving, eligible) if leaving else ())]
     return Plan(
-        steps=steps,
+        steps=_add_watches(change, steps, last_steps),
+        ending=[endpoint for node in nodes.values() for endpoint in list_ending_endpoints(node)],
         awaits_settings=awaits_firewall,
         expected={host: {"absent": [*params["absent_members"], *stopped]} for host in states if stopped},
         local_files=[
@@ -169,6 +185,21 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
         + (gates.warn_of_unchecked_room(cluster) if leaving else [])
         + _list_untested_templates([nodes[host] for host in starting if host not in running]),
     )
+
+
+def _add_watches(change: _Change, steps: list[Step], last_steps: list[Step]) -> list[Step]:
+    """Return all steps. What took no turn is watched before ``last_steps``, which cannot be undone."""
+    if not change.joined:
+        return [*steps, *last_steps]
+    phase = Phase.WATCH_FIRST if last_steps else SharedPhase.WATCH
+    watches = [
+        watch_step(step, compute_watch_s(change.cluster.nodes[step.host]) if step.phase is Phase.START else 0, phase)
+        for step in steps
+        if step.phase in (Phase.START, Phase.OBJECTS) and not step.turn
+    ]
+    is_watched = any(step.action for step in (*steps, *last_steps))
+    notes = plan_write_notes(change.cluster.nodes.values()) if is_watched else ()
+    return [*notes, *steps, *watches, *last_steps]
 
 
 def _describe_node_change(change: _Change, node: ElasticsearchNode) -> Step:
@@ -192,13 +223,21 @@ def _describe_node_change(change: _Change, node: ElasticsearchNode) -> Step:
         if clients != "nothing":
             effects.append(clients)
         clients = "; ".join(effects)
-    return Step(Phase.STAGE, host, action, shorten_reasons(reasons), clients)
+    return Step(
+        Phase.STAGE,
+        host,
+        action,
+        shorten_reasons(reasons),
+        clients,
+        is_final=bool(find_final_reason(node, change.wiped)),
+    )
 
 
 def _plan_node(change: _Change, node: ElasticsearchNode) -> Iterator[Step]:
     """Yield the steps that test the new files of a node, apply them, and clean up. They share one row."""
     host = node.host
     row = _describe_node_change(change, node)
+    yield from _plan_trial_of_master(change, node)
     yield row
     if host in (*change.running, *change.stopped) and node.validation["is_different"]:
         yield replace(row, phase=Phase.TEST, arguments=Trial(is_early=host in change.running))
@@ -220,6 +259,26 @@ def _plan_node(change: _Change, node: ElasticsearchNode) -> Iterator[Step]:
             step = allow_allocation(change.first, row.action, row.reason)
             yield replace(step, subject=host, clients=row.clients)
     yield replace(row, phase=Phase.CLEAN_UP, turn=None)
+    if host in change.rolling:
+        yield watch_step(row, compute_watch_s(node))
+        yield plan_recovery(node, needs_copy=gates.select_checks(change.cluster)["needs_copy"])
+
+
+def _plan_trial_of_master(change: _Change, node: ElasticsearchNode) -> Iterator[Step]:
+    """Let a changed node be the master while the present one is unchanged. That can take over again at once."""
+    view = change.view
+    if node.host not in change.rolling or change.names[node.host] != view["master"]:
+        return
+    for host in change.rolling[: change.rolling.index(node.host)]:
+        other = change.cluster.nodes[host]
+        name = change.names[host]
+        roles = settings.get_roles(other.config["settings"])
+        may_lead = "master" in roles and "voting_only" not in roles and name not in view["excluded_voters"]
+        is_known = name in view["eligible"] and other.config["settings"].get("node.name") == name
+        if may_lead and is_known and (names := list_master_settings(other)):
+            step = plan_election(other, view, name, f"only a master shows the effect of {shorten_reasons(names)}")
+            yield from (step, watch_step(step, MASTER_WATCH_S))
+            return
 
 
 def _plan_allocation(change: _Change) -> Iterator[Step]:
@@ -241,12 +300,28 @@ def _plan_finish(change: _Change, node: ElasticsearchNode) -> Iterator[Step]:
 def _plan_objects(change: _Change) -> Iterator[Step]:
     """Yield the step that writes the declared objects. An upgrade or a loss of data can make them differ, too."""
     host = change.first.host
-    nodes = change.cluster.nodes.values()
-    if objects := list(dict.fromkeys(entry for node in nodes for entry in node.validation["objects"])):
+    differences = _list_objects(change.cluster)
+    only_secrets = [phrase for phrase in list_revocations(differences) if ", " not in phrase]
+    if objects := [phrase for phrase in differences if phrase not in only_secrets]:
         yield Step(Phase.OBJECTS, host, "write", shorten_reasons(objects), describe_object_effects(objects), "cluster")
     elif (change.together or change.rolling) and change.first.config["objects"]:
         reason = "templates, repositories, roles and users, if they differ by then"
         yield Step(Phase.OBJECTS, host, "write", reason, subject="cluster")
+
+
+def _plan_revocations(change: _Change) -> Iterator[Step]:
+    """Yield the step that replaces passwords, and removes users."""
+    differences = _list_objects(change.cluster)
+    has_users = any(row["kind"] == "user" for row in change.first.config["objects"])
+    step = Step(Phase.REVOKE, change.first.host, "revoke passwords", subject="cluster", is_final=True)
+    if revoked := list_revocations(differences):
+        yield replace(step, reason=shorten_reasons(revoked), clients=describe_object_effects(revoked))
+    elif has_users and UNKNOWN_OBJECTS in differences:
+        yield replace(step, action="set passwords", reason="those of users that differ", is_final=not change.is_new)
+
+
+def _list_objects(cluster: ElasticsearchCluster) -> list[str]:
+    return list(dict.fromkeys(entry for node in cluster.nodes.values() for entry in node.validation["objects"]))
 
 
 def _plan_leaving(change: _Change, leaving: Sequence[str], eligible: Sequence[str]) -> Iterator[Step]:
@@ -262,7 +337,9 @@ def _plan_leaving(change: _Change, leaving: Sequence[str], eligible: Sequence[st
             check_disks=gates.select_checks(change.cluster)["check_disks"],
             wait=first.params["drain_timeout"],
         )
-        row = Step(Phase.LEAVE, host, "move its shards away, and stop", reason, "they have to use other nodes")
+        row = Step(
+            Phase.LEAVE, host, "move its shards away, and stop", reason, "they have to use other nodes", is_final=True
+        )
         yield replace(row, phase=Phase.MOVE_SHARDS, host=first.host, subject=host, arguments=arguments)
         if host in installed:
             yield row

@@ -68,11 +68,21 @@ def normalize_user(body: User) -> User:
     }
 
 
-def apply_user(client: Client, name: str, body: User, is_check: bool) -> list[str]:
-    """Bring a user to what is declared, and return the keys that differed. An empty body removes the user."""
-    path = f"/_security/user/{quote(name, safe='')}"
+def get_user_path(name: str) -> str:
+    """Return the path of a user in the API."""
+    return f"/_security/user/{quote(name, safe='')}"
+
+
+def apply_user(client: Client, name: str, body: User, is_check: bool, *, revokes: bool = True) -> list[str]:
+    """Bring a user to what is declared, and return the keys that differed. An empty body removes the user.
+
+    Unless it ``revokes``, a user that exists stays, and keeps its password.
+    """
+    path = get_user_path(name)
     current_user = client.get(path).get(name)
     if not body:
+        if not revokes:
+            return []
         if current_user and not is_check:
             client.call("DELETE", path)
         return ["remove"] if current_user else []
@@ -82,6 +92,10 @@ def apply_user(client: Client, name: str, body: User, is_check: bool) -> list[st
         if current_user
         else ["create"]
     )
+    if current_user and not revokes:
+        if keys and not is_check:
+            client.call("PUT", path, desired_user)
+        return keys
     # a disabled user cannot log in to test the password
     if current_user and current_user.get("enabled", True) and not _can_log_in(client, name, body["password"]):
         keys.append("password")

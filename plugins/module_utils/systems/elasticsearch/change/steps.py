@@ -8,21 +8,24 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 
-from ....pipeline.plan import Step
+from ....pipeline.plan import Step, Turn
 from ..config.service import FORMER_APT_FILES
+from ..config.view import View
 from ..types import ElasticsearchCluster, ElasticsearchNode
 from .phases import (
     Account,
-    AllowAllocation,
     Apply,
+    AskNode,
     Certificate,
     Download,
+    Elect,
     Gate,
     InstallPackage,
     LimitAllocation,
     Login,
     Paths,
     Phase,
+    Recover,
     Repository,
     Via,
 )
@@ -123,9 +126,23 @@ def limit_allocation(node: ElasticsearchNode, row: Step, gate: Gate, via: Via) -
     return replace(row, phase=Phase.LIMIT_ALLOCATION, arguments=arguments)
 
 
+def plan_recovery(node: ElasticsearchNode, *, needs_copy: bool) -> Step:
+    """Return the turn that follows on that of ``limit_allocation``. The watch between them sees a harm earlier."""
+    arguments = Recover(login=build_login(node), needs_copy=needs_copy)
+    return Step(Phase.RECOVER, node.host, arguments=arguments, turn=Turn(node.host))
+
+
+def plan_election(node: ElasticsearchNode, view: View, name: str, reason: str) -> Step:
+    """Return the turn that makes a node the master."""
+    voters = [other for other in view["eligible"] if other != name and other not in view["excluded_voters"]]
+    arguments = Elect(login=build_login(node), names=[name], voters=voters)
+    clients = "writes wait for an election"
+    return Step(Phase.ELECT, node.host, "become the master", reason, clients, arguments=arguments, turn=Turn(node.host))
+
+
 def allow_allocation(node: ElasticsearchNode, action: str, reason: str) -> Step:
     """Return the step that ends the role's limit, and lets the cluster try the shards that it has given up on."""
-    arguments = AllowAllocation(login=build_login(node))
+    arguments = AskNode(login=build_login(node))
     return Step(Phase.ALLOW_ALLOCATION, node.host, action, reason, subject="cluster", arguments=arguments)
 
 

@@ -20,6 +20,7 @@ from ....host.files import diff_texts, hash_file, is_left_alone, read_text
 from ....host.mounts import is_in_memory
 from ....host.packages import read_versions
 from ....pipeline.errors import ValidationError
+from ..config.declared import UNKNOWN_OBJECTS
 from ..config.generated import uses_generated_ca
 from ..config.heap import OPTION, split_heap
 from ..config.service import EXTRACTED_CA, FORMER_APT_FILES, ROLE_MARK
@@ -291,4 +292,4 @@ def _list_changed_objects(node: LocalNode, desired_objects: Sequence[ApiObject])
     try:
         return objects.apply_objects(node.client, desired_objects, is_check=True) if desired_objects else []
     except (Unreachable, ApiError):
-        return ["templates, repositories, roles and users that differ"]
+        return [UNKNOWN_OBJECTS]

@@ -20,6 +20,9 @@ BUILT_IN_USERS = frozenset(
 MIN_PASSWORD_LENGTH = 6
 USER_KEYS = frozenset({"password", "roles", "full_name", "email", "metadata", "enabled"})
 
+#: in place of the differences, if the cluster cannot be asked
+UNKNOWN_OBJECTS = "templates, repositories, roles and users that differ"
+
 #: variable of the role -> kind
 VARIABLES = {
     "component_templates": "component_template",

@@ -16,8 +16,10 @@ from .view import LiveIndex, Snapshot
 
 #: of the names under which a drill restores; nothing else has names that begin so
 PREFIX = "steadfast-restore-drill-"
+#: of the indices of the test writes
+VERIFY_PREFIX = "steadfast-verify-"
 #: The tests of the collection make such indices, and delete them again.
-TEMPORARY = (PREFIX, f".ds-{PREFIX}", "steadfast-verify-", "steadfast-drill-")
+TEMPORARY = (PREFIX, f".ds-{PREFIX}", VERIFY_PREFIX, "steadfast-drill-")
 #: .ds-STREAM-DATE-NUMBER, or .fs- for refused documents. A lifecycle policy may put a word such as shrink- in front.
 _BACKING_INDEX = re.compile(r"(?:.*?-)??\.[df]s-(.+?)(?:-[\d.]{10})?-\d{6}")
 _NAMES_SHOWN = 20

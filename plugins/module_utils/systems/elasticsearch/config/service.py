@@ -20,6 +20,8 @@ PACKAGE_DATA = "/var/lib/elasticsearch"
 ROLE_MARK = "role steadfast.ha"
 #: in the directory of the configuration: the CA that the role has taken from the PKCS#12 files for HTTP
 EXTRACTED_CA = "steadfast-http-ca.crt"
+#: in the same directory: the files that come with the program
+VENDOR_FILES = ("jvm.options", "log4j2.properties")
 #: Version 3.0.0 has written these. With Elastic's own line for the same repository, apt then reads no source.
 FORMER_APT_FILES = (
     "/etc/apt/sources.list.d/steadfast-elasticsearch.sources",
@@ -35,7 +37,7 @@ class Service:
     service_user: str = "elasticsearch"
     service_group: str = "elasticsearch"
     unit_dir: str = "/etc/systemd/system"
-    #: the role's own directory: downloads, the next files of the node, its previous ones
+    #: the role's own directory: downloads, and the next files of the node
     work_dir: str = "/var/lib/steadfast-elasticsearch"
     runtime_dir: str = "/run"
 
@@ -77,6 +79,11 @@ class Service:
         return f"{self.runtime_dir}/{self.service_name}-forming.env"
 
     @property
+    def write_mark(self) -> str:
+        """The path of the marker that a test write through the node has failed before a change."""
+        return f"{self.runtime_dir}/{self.service_name}-writes-fail"
+
+    @property
     def secrets_dir(self) -> str:
         """The directory of root that has the generated secrets. It does not move with the other directories."""
         return f"/etc/steadfast-{self.service_name}"
@@ -103,7 +110,7 @@ class Service:
 
     @property
     def backup_dir(self) -> str:
-        """The directory that has the previous files until the change is finished."""
+        """The directory that says where the node was, until the change is finished."""
         return f"{self.work_dir}/former"
 
     @property

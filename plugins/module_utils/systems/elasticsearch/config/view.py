@@ -46,6 +46,8 @@ class View(ShardSummary):
     error: str
     #: whether that is because it has refused the login
     is_login_refused: bool
+    #: whether it has refused a request for another reason that no wait cures, such as its size
+    is_request_refused: bool
     certificate_error: str
     name: str
     cluster_name: str

@@ -60,6 +60,7 @@ def read_facts(node: LocalNode, view: NodeView, parts: Collection[Part], *, is_f
         "unreachable_members": find_unreachable_members(view) if may_probe else {},
         "unwritable_repositories": find_unwritable(node) if "files" in parts and view["master"] else {},
         "unreplicated_patterns": [],
+        "write_error": "",
         "files": _read_files(node, view) if "files" in parts and os.path.exists(node.config_file) else None,
         "slow": read_slow(node, may_write=is_master and not is_found) if "slow" in parts and view["master"] else None,
     }

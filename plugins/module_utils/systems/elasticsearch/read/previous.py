@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The file that says where a node was before a change. It lies beside the copies of the node's previous files."""
+"""The file that says where a node was before a change. A stopped node may have no unit that tells."""
 
 from __future__ import annotations
 
@@ -43,10 +43,13 @@ def read_previous(service: Service) -> Optional[Previous]:
     """Return the content of the file, or None if no change is under way. Raises HostError and OSError."""
     path = locate_previous(service)
     text = read_text(path)
-    if not text:
-        return None
+    return parse_previous(text, path) if text else None
+
+
+def parse_previous(text: str, path: str) -> Previous:
+    """Return what ``format_previous`` has written. Raises HostError and OSError."""
     try:
         previous: Previous = parse_stored(text, path, _FORMAT)
     except ValueError as error:
-        raise HostError(f"{path} is damaged ({error}). Remove it; the node then keeps its present files") from None
+        raise HostError(f"{path} is damaged ({error}). Remove it") from None
     return previous

@@ -37,6 +37,9 @@ from .view import (
     ask_node,
 )
 
+#: A node that refuses so many requests in a row does the same to its clients. They must not wait for the timeout.
+_MOST_REFUSALS = 5
+
 
 def read_state(
     node: LocalNode, check: Callable[[NodeView], list[str]], wait_s: float, parts: Collection[Part] = ()
@@ -44,11 +47,15 @@ def read_state(
     """Return the state, as soon as ``check`` finds no problems, or after ``wait_s`` seconds."""
     deadline = time.monotonic() + wait_s
     service = node.service
+    refusals = 0
     while True:
         node = replace(node)
         view = ask_node(node, is_running=systemd.is_running(node.unit))
         problems = check(view)
-        has_failed = check is check_joined and (not view["running"] or node.unit["NRestarts"] != "0")
+        refusals = refusals + 1 if view["is_request_refused"] else 0
+        has_failed = check is check_joined and (
+            not view["running"] or node.unit["NRestarts"] != "0" or refusals > _MOST_REFUSALS
+        )
         if not problems or has_failed or time.monotonic() >= deadline:
             break
         time.sleep(0.5)

@@ -7,6 +7,7 @@ from __future__ import annotations
 from urllib.parse import urlsplit
 
 from ....host.client import check_ports
+from ..config.selection import VERIFY_PREFIX
 from ..config.upgrade import get_index_version
 from ..config.view import NodeView, View
 from ..rules import shards
@@ -25,10 +26,13 @@ _FLOOD_BLOCK = "12"
 _CLOSED_BLOCK = "4"
 _READ_BLOCK = "7"
 _NOT_RECOVERED_BLOCK = "1"
+#: statuses of HTTP
+_LASTING_ERRORS = (400, 405, 413, 414, 431)
 #: the view of a node that does not answer
 NO_VIEW: View = {
     "error": "",
     "is_login_refused": False,
+    "is_request_refused": False,
     "certificate_error": "",
     "name": "",
     "cluster_name": "",
@@ -63,6 +67,7 @@ def ask_node(node: LocalNode, *, is_running: bool) -> NodeView:
     except (Unreachable, ApiError) as error:
         view["error"] = str(error)
         view["is_login_refused"] = isinstance(error, ApiError) and error.status == 401
+        view["is_request_refused"] = isinstance(error, ApiError) and error.status in _LASTING_ERRORS
     except (LookupError, TypeError, AttributeError):
         view["error"] = f"the answers on port {node.port} are not those of Elasticsearch"
     return view
@@ -85,6 +90,10 @@ def read_view(client: Client) -> View:
     """
     local = client.call("GET", LOCAL_NODE, query={"filter_path": "cluster_name,nodes.*.name"})
     cluster_state = client.call("GET", "/_cluster/state", query={"local": "true", "filter_path": _FILTER})
+    # Other nodes create and delete them during a watch.
+    tables = cluster_state.get("routing_table", {}).get("indices", {})
+    for index in [index for index in tables if index.startswith(VERIFY_PREFIX)]:
+        del tables[index]
     view: View = {
         **NO_VIEW,
         "name": next((entry["name"] for entry in local.get("nodes", {}).values()), ""),

@@ -187,6 +187,26 @@ _WRITES_BLOCKED: ElasticsearchRule = Rule(
 )
 
 
+def _check_writes(facts: ElasticsearchFacts) -> Iterator[Finding]:
+    for member in facts.members:
+        if member.runtime and member.runtime["write_error"]:
+            yield Finding(member.host, f"a write fails: {member.runtime['write_error']}", subject=member.label)
+
+
+_WRITE_FAILS: ElasticsearchRule = Rule(
+    "write-fails",
+    "high",
+    "service",
+    needs=["runtime"],
+    check=_check_writes,
+    title="A test write through a node fails during a change",
+    consequence="Its clients cannot write either",
+    remedy="Read the answer, and the log of the node",
+    source="a request on the node",
+    is_transient=True,
+)
+
+
 def _check_read_blocks(facts: ElasticsearchFacts) -> Iterator[Finding]:
     for view in list_best_view(facts):
         if closed := shorten_reasons(view["closed_indices"]):
@@ -211,6 +231,7 @@ _INDEX_UNREADABLE: ElasticsearchRule = Rule(
 RULES: Sequence[ElasticsearchRule] = (
     _RECOVERY_WAITS,
     _WRITES_BLOCKED,
+    _WRITE_FAILS,
     _SHARDS_UNASSIGNED,
     _NO_REPLICA,
     _COPIES_ON_ONE_MACHINE,

@@ -12,7 +12,8 @@ from ....pipeline.plan import Plan, Row, Step, Turn
 from ..change.gates import check_connections, select_checks, warn_of_unchecked_room
 from ..change.phases import Gate, NodeState, Phase, Restart
 from ..change.plan import describe_restart_effect
-from ..change.steps import build_login, choose_via, end_allocation_limit, limit_allocation
+from ..change.steps import build_login, choose_via, end_allocation_limit, limit_allocation, plan_recovery
+from ..change.watches import plan_write_notes, watch_step
 from ..config.schema import to_list
 from ..config.settings import ALLOCATION, EXCLUDED, LIMIT
 from ..config.values import list_roles
@@ -130,7 +131,7 @@ def plan_restart(cluster: ElasticsearchCluster) -> Plan:
     needed = [host for host in hosts if is_needed_for_quorum(view, names[host]) or names[host] in view["only_copies"]]
     harmful = needed if is_complete else []
     joined = [host for host, state in states.items() if state["master"]]
-    steps = []
+    steps = list(plan_write_notes(cluster.nodes.values())) if hosts else []
     if view["cluster_settings"].get(ALLOCATION) == LIMIT:
         steps.append(end_allocation_limit(cluster.nodes[master]))
     for host in hosts:
@@ -139,6 +140,7 @@ def plan_restart(cluster: ElasticsearchCluster) -> Plan:
         gate = Gate(name=names[host], size=size, needs_copy=checks["needs_copy"])
         steps.append(limit_allocation(node, row, gate, choose_via(cluster, node, joined)))
         steps.append(replace(row, arguments=Restart(unit=f"{node.params['service_name']}.service")))
+        steps += [watch_step(row), plan_recovery(node, needs_copy=checks["needs_copy"])]
     return Plan(
         steps=steps,
         warnings=[f"{host}: {states[host]['manual_stop']}" for host in chosen if states[host]["manual_stop"]],

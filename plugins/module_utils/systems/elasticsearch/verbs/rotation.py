@@ -10,10 +10,12 @@ from dataclasses import replace
 from ....pipeline.errors import ValidationError, group_by_message, raise_errors
 from ....pipeline.operations.verbs import select_secrets
 from ....pipeline.plan import Plan, Row, Step
+from ....pipeline.transaction.interface import plan_watch
 from ..change.check import is_secured
-from ..change.phases import Password, Phase, RotateCertificates, Stages
+from ..change.phases import AskNode, Password, Phase, RotateCertificates, Stages
 from ..change.secrets import list_copies
-from ..change.steps import describe_certificate
+from ..change.steps import build_login, describe_certificate
+from ..change.watches import PATIENCE_S, plan_write_notes
 from ..config.generated import BOOTSTRAP_PASSWORD
 from ..config.values import check_can_sign
 from ..types import ElasticsearchCluster, ElasticsearchNode
@@ -32,6 +34,26 @@ _STAGES = {
 
 def plan_rotate(cluster: ElasticsearchCluster) -> Plan:
     """Return the plan for the secrets in ``ha_secrets``. Raises ValidationError."""
+    plan = _plan_secrets(cluster)
+    if not plan.steps:
+        return plan
+    notes = []
+    for step in plan_write_notes(cluster.nodes.values()):
+        node = cluster.nodes[step.host]
+        login = build_login(node)
+        if node.state["has_former_password"]:
+            login["password"] = node.params["former_password"]
+        notes.append(replace(step, arguments=AskNode(login=login)))
+    # The nodes are judged with the new password alone.
+    watches = [
+        plan_watch(replace(plan.steps[-1], host=host), patience_s=PATIENCE_S, expected={"former_password": ""})
+        for host, state in cluster.states.items()
+        if state["master"]
+    ]
+    return replace(plan, steps=[*notes, *plan.steps, *watches])
+
+
+def _plan_secrets(cluster: ElasticsearchCluster) -> Plan:
     master = find_master(cluster)
     params = cluster.shared_params
     config = cluster.nodes[master].config
@@ -67,7 +89,7 @@ def plan_rotate(cluster: ElasticsearchCluster) -> Plan:
     plan_stage = _plan_generated_stage if is_generated else _plan_certificate_stage
     for stage in stages:
         row = Row(", ".join(hosts), _STAGES[stage], "rotation", effects.get(stage, "nothing"))
-        steps += plan_stage(cluster, hosts, stage, row)
+        steps += (replace(step, is_final=stage == "drop_ca") for step in plan_stage(cluster, hosts, stage, row))
     return Plan(
         steps=steps,
         warnings=[
@@ -102,7 +124,7 @@ def _set_password(node: ElasticsearchNode) -> Step:
     action = f"set the password of {node.params['user']}"
     clients = "the former password stops working at once"
     arguments = Password(former=node.params["former_password"])
-    return Step(Phase.PASSWORD, node.host, action, "rotation", clients, "cluster", arguments)
+    return Step(Phase.PASSWORD, node.host, action, "rotation", clients, "cluster", arguments, is_final=True)
 
 
 def _check_generated(cluster: ElasticsearchCluster) -> None:

@@ -57,6 +57,7 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[C
             service.secrets_dir,
             service.staging_dir,
             service.backup_dir,
+            Service(service.service_name).write_mark,
         ],
         foreign_secrets=[f"{config_dir}/certs/*"],
         package_paths=[*(f"{config_dir}/{name}" for name in of_packages), *([] if is_archive else [PACKAGE_HOME])],

@@ -1,0 +1,60 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Writes a document through a node, as a client would. It touches no index of a user."""
+
+from __future__ import annotations
+
+import os
+import secrets
+from pathlib import Path
+
+from ....pipeline.errors import ValidationError
+from ..config.selection import VERIFY_PREFIX
+from ..config.settings import ALLOCATION
+from .api import ApiError, Client, Unreachable
+from .local import LocalNode
+from .view import read_settings
+
+#: In a watch, a write that hangs is tried again. In seconds, beside the ten that each request has.
+_WATCH_TIMEOUT_S = 0
+
+
+def check_write(client: Client, timeout_s: float = 30) -> None:
+    """Write a document into an index of its own, read it from every copy, and delete the index.
+
+    Raises Unreachable and ApiError, and ValidationError if no index can be created.
+    """
+    if read_settings(client).get(ALLOCATION, "").lower() == "none":
+        raise ValidationError(f"writes to new indices fail. Remove the cluster setting {ALLOCATION}: none")
+    index = f"/{VERIFY_PREFIX}{secrets.token_hex(4)}"
+    try:
+        settings = {"number_of_shards": 1, "auto_expand_replicas": "0-1"}
+        client.call("PUT", index, {"settings": settings}, extra_timeout_s=timeout_s)
+        client.call("PUT", f"{index}/_doc/1", {"number": 1}, extra_timeout_s=timeout_s)
+        client.call("GET", f"/_cluster/health{index}", None, {"wait_for_no_initializing_shards": "true"}, timeout_s)
+        # reads go to the copies in turn, unless they name one
+        for copy in client.call("GET", f"{index}/_search_shards")["shards"][0]:
+            client.call("GET", f"{index}/_doc/1", query={"preference": f"_prefer_nodes:{copy['node']}"})
+    finally:
+        client.call("DELETE", index, query={"ignore_unavailable": "true"}, extra_timeout_s=30)
+
+
+def note_writes(node: LocalNode) -> None:
+    """Before a change: note if a write fails already. Then no watch takes that for a harm. Raises OSError."""
+    if _try_write(node, 30):
+        Path(node.service.write_mark).touch()
+    else:
+        Path(node.service.write_mark).unlink(missing_ok=True)
+
+
+def find_new_write_error(node: LocalNode) -> str:
+    """Return why a write fails that did not fail before the change, or ''."""
+    return "" if os.path.exists(node.service.write_mark) else _try_write(node, _WATCH_TIMEOUT_S)
+
+
+def _try_write(node: LocalNode, timeout_s: float) -> str:
+    try:
+        check_write(node.client, timeout_s)
+    except (Unreachable, ApiError, ValidationError) as error:
+        return str(error)
+    return ""
