@@ -93,7 +93,7 @@ def test_shared_settings_change_in_maintenance_mode(cluster: Cluster) -> None:
     # A node that was stopped by hand stays stopped.
     assert part.runs.behind("Check the new name and transport, and stop a node", PLAY).changed == ()
     tasks = list_changed_tasks(part.runs.behind("Check that the node has joined again", PLAY))
-    for task in ("Stop corosync", "Start corosync and Pacemaker"):
+    for task in ("Stop corosync", "Start corosync", "Start corosync and Pacemaker"):
         assert tasks.count(task) == 3, task
     # The settings come first, and record the new addresses.
     assert next(task for task in tasks if task != "Configure the node").startswith("Enable maintenance mode")

@@ -77,6 +77,12 @@ options:
     description: Seconds that the cluster may take to carry out what has changed.
     type: int
     default: 120
+  stage:
+    description:
+      - Internal. V(save) only adds the change to the checkpoint of the role. V(trial) only starts the new resources.
+    type: str
+    choices: [save, trial, push]
+    default: push
 """
 
 EXAMPLES = r"""
@@ -156,9 +162,13 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.module import No
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change.patch import CibPatcher
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change.save import save_push
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.cib.merge import Scope
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.cib.template import describe_xml
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import LAYOUT_OPTION
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import (
+    LAYOUT_OPTION,
+    complete_layout,
+)
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
 
 
@@ -174,6 +184,7 @@ def main() -> None:
             "nodes": {"type": "list", "elements": "str", "default": []},
             "attempts": {"type": "int", "default": 10},
             "wait_timeout": {"type": "int", "default": 120},
+            "stage": {"type": "str", "choices": ["save", "trial", "push"], "default": "push"},
             "layout": LAYOUT_OPTION,
         },
         supports_check_mode=True,
@@ -191,11 +202,14 @@ def main() -> None:
         patcher.load_agents(required=params["needs_agents"])
         if module.check_mode:
             report, _patch = patcher.compare(patcher.read_current_cib(params["layout"]))
+        elif params["stage"] == "save":
+            save_push(patcher, complete_layout(params["layout"]))
+            module.exit_json(changed=False)
         else:
-            report = patcher.push(params["attempts"], params["wait_timeout"])
+            report = patcher.push(params["attempts"], params["wait_timeout"], is_trial=params["stage"] == "trial")
     except ValidationError as error:
         module.fail_json(msg=f"Nothing was changed. {error}")
-    except HostError as error:
+    except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
     else:
         result = {key: value for key, value in report.items() if key != "diffs"}

@@ -261,6 +261,10 @@ slow:
   description: See C(SlowFacts) in C(plugins/module_utils/systems/pacemaker/types.py).
   type: dict
   returned: with the part V(slow), while Pacemaker runs
+change:
+  description: While a run of the role changes the CIB, the C(failures) and C(fence_failures) since. Otherwise null.
+  type: dict
+  returned: always
 machine:
   description: See C(Machine) in C(plugins/module_utils/catalogue/facts.py).
   type: dict
@@ -334,7 +338,14 @@ def main() -> None:
     node = Inspector.for_module(module.run_command, params["salt"])
     parts = [*params["parts"], "slow"] if params["simulates_failover"] else params["parts"]
     layout = complete_layout(params["layout"])
-    query = Query(layout, select_keys(Expectation, params), parts, params["wait"], params["simulates_failover"])
+    query = Query(
+        layout,
+        select_keys(Expectation, params),
+        parts,
+        params["wait"],
+        params["simulates_failover"],
+        judges_change=True,
+    )
     try:
         state = read_state(node, cli, query)
         add_parts(state, node, parts, list_members(state))

@@ -31,8 +31,23 @@ options:
       - V(stop) stops Pacemaker and corosync. V(reset) also disables them, and sets their files aside.
       - V(password) sets the password of O(user), and authenticates pcs on O(pcs_hosts).
       - V(write_sbd_disks) writes the header of SBD on O(disks). V(check_sbd_disks) fails unless they have these uuids.
+      - V(meet) waits until corosync has its members and links.
+      - V(note_maintenance) writes into the checkpoint that maintenance mode begins.
+      - V(undo) takes the saved pushes of the CIB back. V(rename) gives a stopped node the names of C(corosync.conf).
     type: str
-    choices: [validate, write, keys, stop, reset, password, write_sbd_disks, check_sbd_disks]
+    choices:
+      - validate
+      - write
+      - keys
+      - stop
+      - reset
+      - password
+      - write_sbd_disks
+      - check_sbd_disks
+      - meet
+      - note_maintenance
+      - undo
+      - rename
     default: validate
   config:
     description: For V(validate) and V(keys), the result of M(steadfast.ha.cluster_render). It contains secrets.
@@ -55,6 +70,9 @@ options:
   password:
     description: For V(password), the password of that user.
     type: str
+  arguments:
+    description: For V(meet) and V(undo). See C(Meet) and C(Undo) in C(systems/pacemaker/change/phases.py).
+    type: dict
   pcs_hosts:
     description: For V(password), name and address of each node.
     type: dict
@@ -77,23 +95,42 @@ uuids:
   type: list
   elements: str
   returned: for the step write_sbd_disks
+stays:
+  description: What was not taken back, one sentence each.
+  type: list
+  elements: str
+  returned: for the step undo
 copies:
   description: The dated copies of the files that were replaced or removed.
   type: list
   elements: str
-  returned: for the steps write, keys and reset
+  returned: for the steps write, keys, reset and rename
 """
 
+from ansible_collections.steadfast.ha.plugins.module_utils.checkpoint.store import save_entry
+from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_text
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change import apply, keys, pcs, sbd_disks
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change import (
+    apply,
+    keys,
+    links,
+    pcs,
+    sbd_disks,
+    undo,
+)
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change.validate import validate_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.corosync.parser import ParseError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import (
     LAYOUT_OPTION,
     complete_layout,
+    get_config_path,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.cli import make_cli
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.read.saved_change import (
+    CHECKPOINT,
+    MAINTENANCE_ENTRY,
+)
 
 
 def _validate_config(module: NodeModule) -> None:
@@ -154,6 +191,29 @@ def _check_sbd_disks(module: NodeModule) -> None:
     module.exit_json(changed=False)
 
 
+def _wait_for_peers(module: NodeModule) -> None:
+    meet = module.params["arguments"]
+    if missing := links.wait_for_peers(make_cli(module), meet["ids"], meet["links_down"], meet["timeout"]):
+        module.fail_json(msg=f"after {meet['timeout']} s, {'; '.join(missing)}")
+    module.exit_json(changed=False)
+
+
+def _note_maintenance(module: NodeModule) -> None:
+    save_entry(CHECKPOINT, MAINTENANCE_ENTRY, b"")
+    module.exit_json(changed=False)
+
+
+def _undo_pushes(module: NodeModule) -> None:
+    arguments = module.params["arguments"]
+    module.exit_json(changed=True, stays=undo.undo_pushes(make_cli(module), arguments["adopted"], arguments["timeout"]))
+
+
+def _rename_nodes(module: NodeModule) -> None:
+    layout = module.params["layout"]
+    copies = apply.rename_nodes_on_disk(layout, read_text(get_config_path(layout)))
+    module.exit_json(changed=bool(copies), copies=copies)
+
+
 _STEPS = {
     "validate": _validate_config,
     "write": _write_corosync_files,
@@ -163,6 +223,10 @@ _STEPS = {
     "password": _set_password,
     "write_sbd_disks": _write_sbd_disks,
     "check_sbd_disks": _check_sbd_disks,
+    "meet": _wait_for_peers,
+    "note_maintenance": _note_maintenance,
+    "undo": _undo_pushes,
+    "rename": _rename_nodes,
 }
 _STEPS_WITH_CHECK_MODE = ("validate", "password")
 
@@ -179,6 +243,7 @@ def main() -> None:
             "watchdog_timeout": {"type": "int"},
             "user": {"type": "str"},
             "password": {"type": "str", "no_log": True},
+            "arguments": {"type": "dict"},
             "pcs_hosts": {"type": "dict", "default": {}},
             "layout": LAYOUT_OPTION,
         },
@@ -189,6 +254,8 @@ def main() -> None:
             ("step", "password", ("user", "password")),
             ("step", "write_sbd_disks", ("disks", "watchdog_timeout")),
             ("step", "check_sbd_disks", ("disks",)),
+            ("step", "meet", ("arguments",)),
+            ("step", "undo", ("arguments",)),
         ],
         supports_check_mode=True,
     )

@@ -29,7 +29,8 @@ from ansible_collections.steadfast.ha.plugins.plugin_utils.variables.pacemaker i
 NOTHING_PENDING = {
     **dict.fromkeys(("missing_packages", "upgrades", "restart_reasons", "cib_changes", "cib_moves", "undeclared"), ()),
     **dict.fromkeys(("certificate_reason", "pcs_reason", "cib")),
-    "findings": (),
+    **dict.fromkeys(("findings", "trial", "ending"), ()),
+    "watch_s": 0,
     "outdated_keys": {},
     "new_password": "",
     "sbd": make_no_change(),
@@ -75,6 +76,7 @@ def make_bare_state() -> dict[str, Any]:
         "version": "",
         "files": None,
         "slow": None,
+        "change": None,
         "problems": [],
         "host_name": "machine",
         "manual_stop": "",

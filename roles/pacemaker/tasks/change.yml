@@ -34,6 +34,14 @@
     layout: "{{ __pacemaker_layout }}"
   when: "'reset' in __cluster_steps"
 
+- name: Note in the saved state that maintenance mode begins
+  steadfast.ha.pacemaker_step:
+    step: note_maintenance
+  changed_when: false
+  when:
+    - "'note_maintenance' in __cluster_steps"
+    - __cluster_plan.is_watched
+
 - name: Enable maintenance mode, before daemons restart under running resources
   steadfast.ha.pacemaker_node:
     action: start_run_maintenance
@@ -51,7 +59,7 @@
 
 - name: Start the nodes, and wait until all have joined
   ansible.builtin.include_tasks: start.yml
-  when: "'start' in __cluster_steps or 'join' in __cluster_steps"
+  when: "'start' in __cluster_plan.phases or 'join' in __cluster_plan.phases or 'watch_join' in __cluster_plan.phases"
 
 - name: Restart one node at a time
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml

@@ -19,6 +19,3 @@
 
 - name: Configure and start the cluster services
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/services.yml"
-
-- name: Wait until the node is healthy
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"

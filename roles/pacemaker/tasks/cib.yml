@@ -2,26 +2,52 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
+# Each node saves it, so that any of them can take the change back.
+- name: Save the CIB, and what the push will make of it
+  steadfast.ha.pacemaker_cib:
+    <<: &cib
+      configuration: "{{ __cluster_files.config.configuration }}"
+      xml: "{{ __cluster_files.config.cib_xml.text }}"
+      secrets: "{{ __pacemaker_params.secrets }}"
+      scope: "{{ __pacemaker_params.scope }}"
+      nodes: "{{ __cluster_files.config.node_names.values() | list }}"
+      wait_timeout: "{{ __pacemaker_params.operation_timeout }}"
+      layout: "{{ __pacemaker_layout }}"
+    stage: save
+  changed_when: false
+  when:
+    - "'save_cib' in __cluster_steps"
+    - __cluster_plan.is_watched
+
+- name: Start the new resources, before anything depends on them
+  steadfast.ha.pacemaker_cib:
+    <<: *cib
+    stage: trial
+  register: __pacemaker_cib
+  diff: false
+  when: "'trial' in __cluster_steps"
+
+- name: Judge the trial
+  ansible.builtin.include_tasks: judge_push.yml
+  vars:
+    cluster_watched: watch_trial
+    __pacemaker_step: try the new resources
+  when: "'trial' in __cluster_plan.phases"
+
 - name: Push the changes of the CIB
   steadfast.ha.pacemaker_cib:
-    configuration: "{{ __cluster_files.config.configuration }}"
-    xml: "{{ __cluster_files.config.cib_xml.text }}"
-    secrets: "{{ __pacemaker_params.secrets }}"
-    scope: "{{ __pacemaker_params.scope }}"
-    nodes: "{{ __cluster_files.config.node_names.values() | list }}"
-    wait_timeout: "{{ __pacemaker_params.operation_timeout }}"
+    <<: *cib
+    stage: push
   register: __pacemaker_cib
   # The plan has shown the diff.
   diff: false
   when: "'cib' in __cluster_steps"
 
-- name: Stop if a declared resource could not be started
-  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
+- name: Judge the push
+  ansible.builtin.include_tasks: judge_push.yml
   vars:
-    cluster_error: "The cluster has the new configuration. {{ __pacemaker_not_started | join('. ') }}"
-    __pacemaker_not_started: "{{ hostvars[__pacemaker_coordinator]['__pacemaker_cib'].not_started | default([]) }}"
-  # Otherwise the health check tells whether the failure is new.
-  when: __pacemaker_not_started | length > 0 and not __cluster_plan.baseline.is_down
+    cluster_watched: watch_cib
+    __pacemaker_step: change the CIB
 
 - name: Remove former members from the CIB
   steadfast.ha.pacemaker_node:

@@ -8,25 +8,13 @@
 
 - name: Lock the cluster, read the nodes, and plan the change
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/plan.yml"
+  vars:
+    cluster_is_main: true
 
-- name: Carry out the plan, and end the play if one host fails
-  any_errors_fatal: true
-  block:
-    - name: Install the packages, and test the new files with them
-      ansible.builtin.include_tasks: install.yml
-      when: __cluster_plan.installs
-
-    - name: Open the ports, and make the settings of the machine
-      ansible.builtin.include_tasks: ../../cluster/tasks/prepare.yml
-      when: __cluster_plan.prepares
-
-    - name: Start the cluster, or change it
-      ansible.builtin.include_tasks: change.yml
-      when: __cluster_plan.changes
-
-    - name: Check that clients are served
-      ansible.builtin.include_tasks: ../../cluster/tasks/health.yml
-      when: __cluster_plan.checks
+# A first run has nothing to go back to.
+- name: Run carry_out.yml, and take the change back if it does harm
+  ansible.builtin.include_tasks: "{{ '../../cluster/tasks/transaction.yml' if __cluster_plan.is_watched else 'carry_out.yml' }}"
+  when: __cluster_plan.installs or __cluster_plan.prepares or __cluster_plan.changes or __cluster_plan.checks
 
 - name: End the work on this cluster
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/end.yml"

@@ -18,6 +18,3 @@
     state: "{{ (item == 'corosync') | ternary('restarted', 'started') }}"
   loop: "{{ __pacemaker_change.services }}"
   when: "'restart' in __cluster_steps"
-
-- name: Wait until the node is healthy
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/wait_healthy.yml"

@@ -201,6 +201,12 @@ def add_failure(state: Any) -> None:
     state["expectation"]["tolerates"] = ["failures"]
 
 
+def fail_after_change(state: Any) -> None:
+    add_failure(state)
+    state["change"] = {"failures": state["failures"], "fence_failures": {}}
+    state["failures"] = []
+
+
 def revoke_ticket(state: Any) -> None:
     state["resources"]["web-server"]["active"] = False
     state["cib"]["missing_tickets"] = {"web-server": "paris"}
@@ -273,6 +279,7 @@ EXAMPLES: dict[str, Example] = {
     "maintenance-left-on": example(on_all=put("", maintenance_mode=True)),
     "startup-probes-off": example(properties={"enable-startup-probes": False}),
     "failed-action": example(on_all=add_failure),
+    "failed-since-change": example(on_all=fail_after_change),
     "fail-counts": example(cib=("<status />", FAIL_COUNT)),
     "move-left-over": example(cib=("<constraints>", BAN)),
     "ticket-missing": example(on_all=revoke_ticket),

@@ -10,6 +10,7 @@ from .adopt.variables import adopt_cluster, list_variables
 from .change.check import check_configs
 from .change.gates import GATES, is_replica_needed
 from .change.plan import plan_change
+from .change.transaction import TRANSACTION
 from .config.layout import DEFAULT_LAYOUT, complete_layout
 from .config.packages import list_packages
 from .config.params import parse_params
@@ -87,5 +88,6 @@ PACEMAKER: System[Params, State, Values, Config, Validation] = System(
     list_disabled_units=list_disabled_units,
     logs="'journalctl -u corosync -u pacemaker'",
     list_packages=list_packages,
+    transaction=TRANSACTION,
     facts=("distribution", "network", "platform"),
 )

@@ -22,7 +22,7 @@ from .config.distribution import Distribution, Packages
 from .config.facts import CibFacts, NodeFiles, SlowFacts
 from .config.layout import Layout
 from .config.sbd.types import SbdChange, SbdConfig, SbdState
-from .config.status import CibSummary, Status
+from .config.status import CibSummary, Failure, Status
 from .config.template_record import TemplateRecord
 
 
@@ -196,6 +196,14 @@ class Prediction(TypedDict):
     resources: list[str]
 
 
+class ChangeReport(TypedDict):
+    """What has failed since an unfinished change has saved the CIB."""
+
+    failures: list[Failure]
+    #: peer -> why this node can no longer fence it
+    fence_failures: dict[str, str]
+
+
 class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'running: bool'
     """The result of the module pacemaker_info."""
 
@@ -207,6 +215,7 @@ class State(Status, DaemonState):  # type: ignore[misc]  # both bases declare 'r
     version: str
     files: Optional[NodeFiles]
     slow: Optional[SlowFacts]
+    change: Optional[ChangeReport]
     cib: CibSummary
     template_record: Optional[TemplateRecord]
     corosync: CorosyncState
@@ -360,6 +369,8 @@ class Config(TypedDict):
     current_addresses: list[str]
     #: node id -> name, for the nodes that this run adds to a running cluster
     joining_nodes: dict[str, str]
+    #: the nodelist that corosync runs with
+    loaded_nodes: dict[str, str]
     change: NodeChange
     params: Params
     values: Values
@@ -402,6 +413,12 @@ class Validation(CommonValidation):
     cib: Optional[CibFacts]
     cib_changes: list[str]
     cib_moves: list[str]
+    #: the new resources that start in a trial, before the push
+    trial: list[str]
+    #: how long the changed monitors and health checks need to fail
+    watch_s: float
+    #: see ``Plan.ending``
+    ending: list[str]
     #: what happens to resources when stopped or new nodes join
     join_moves: list[str]
     undeclared: list[str]

@@ -31,7 +31,7 @@ def write_files(layout: Layout, content: str, authkey: str) -> tuple[bool, list[
     config_path = get_config_path(layout)
     key_path = get_key_path(layout)
     copies = [] if is_managed(read_text(config_path)) else make_dated_copies(config_path, key_path)
-    copies += _rename_nodes_on_disk(layout, content)
+    copies += rename_nodes_on_disk(layout, content)
     if not os.path.isdir(layout["cib_dir"]):
         make_directories(layout["cib_dir"], 0o750)
         set_owner(layout["cib_dir"], layout["user"], layout["user_group"], 0o750)
@@ -43,8 +43,8 @@ def write_files(layout: Layout, content: str, authkey: str) -> tuple[bool, list[
     return changed, copies
 
 
-def _rename_nodes_on_disk(layout: Layout, content: str) -> list[str]:
-    """Give the CIB on disk the node names of the new corosync.conf, if Pacemaker is stopped. Return the backups."""
+def rename_nodes_on_disk(layout: Layout, content: str) -> list[str]:
+    """Give the CIB on disk the node names of a corosync.conf, if Pacemaker is stopped. Return the backups."""
     cib = read_cib_from_disk(layout)
     path = get_cib_path(layout)
     names = {str(node_id): node.name for node_id, node in index_nodes(parse_config(content).keys).items()}

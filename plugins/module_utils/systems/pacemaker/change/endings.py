@@ -7,12 +7,11 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from xml.etree.ElementTree import Element, SubElement
 
-from ..config.cib.elements import MONITOR_ID_PREFIXES, Primitive, get_id, list_primitives
+from ..config.cib.elements import Primitive, get_id, list_primitives
+from ..config.databases import PROGRAMS, get_type
 from ..read.cli import Cli
 from .patch import add_nodes, end_maintenance
 
-#: These agents watch or report. They have no clients.
-_WATCHERS = ("ping", "pingd", "ethmonitor", "ClusterMon", "MailTo", "SysInfo", "HealthCPU", "HealthSMART")
 _PROMOTED = frozenset(("Promoted", "Master"))
 
 
@@ -36,7 +35,7 @@ def find_endings(
     successors = [(new.agent, new.parameters) for new in remaining if new.name not in before]
     endings = []
     for old in primitives:
-        if old.name not in before or not _has_clients(old):
+        if old.name not in before or not old.has_clients:
             continue
         if service := old.address or old.unit:
             if all(service not in (new.address, new.unit) for new in remaining):
@@ -49,13 +48,14 @@ def find_endings(
     return endings + [name for name in map(get_id, live.iter("bundle")) if name in before and name not in after]
 
 
+def name_clients(live: Element, endings: Collection[str]) -> list[str]:
+    """Return what ends, under the names that a request of a client has: an agent stands for its program."""
+    kinds = [get_type(primitive.agent) for primitive in _list_primitives(live) if primitive.name in endings]
+    return [*endings, *(PROGRAMS.get(kind, kind) for kind in kinds)]
+
+
 def _list_primitives(cib: Element) -> list[Primitive]:
     return list_primitives(cib.findall("configuration/resources/*"))
-
-
-def _has_clients(primitive: Primitive) -> bool:
-    is_own = primitive.agent.startswith("stonith:") or primitive.name.startswith(MONITOR_ID_PREFIXES)
-    return not is_own and primitive.agent.rpartition(":")[2] not in _WATCHERS
 
 
 def _read_roles(report: Element, section: str = "revised_cluster_status") -> dict[str, set[str]]:

@@ -13,6 +13,7 @@ from ....pipeline.planning import vips
 from ..config.cib.near_misses import MISSPELT_OPTION
 from ..config.keys import KEY_REPLACED
 from ..read.replicas import NO_REPLICA_READY
+from .links import NEW_LINK_FAILS
 from .validate import STARTS_OUTSIDE_CLUSTER
 
 SET_HOST_NAME = ValueAdvice(
@@ -70,10 +71,18 @@ ABSENT_MEMBER_ONLINE = Gate(
     "always",
 )
 STEP_LOSES_QUORUM = Gate(
-    "step-loses-quorum", "The cluster would lose its quorum", "It would stop all resources", "always"
+    "step-loses-quorum",
+    "The cluster would lose its quorum",
+    "It would stop all resources",
+    "always",
+    is_for_availability=True,
 )
 LAST_LINK_REMOVED = Gate(
-    "last-link-removed", "The only working link to a node would be removed", "That node would be fenced", "always"
+    "last-link-removed",
+    "The only working link to a node would be removed",
+    "That node would be fenced",
+    "always",
+    is_for_availability=True,
 )
 DLM_NEEDS_COROSYNC = Gate(
     "dlm-needs-corosync", "corosync would restart below DLM", "The nodes would be fenced", "always"
@@ -122,6 +131,7 @@ GATES = (
     ABSENT_MEMBER_ONLINE,
     STEP_LOSES_QUORUM,
     LAST_LINK_REMOVED,
+    NEW_LINK_FAILS,
     DLM_NEEDS_COROSYNC,
     STARTS_OUTSIDE_CLUSTER,
     VERB_WITHOUT_QUORUM,

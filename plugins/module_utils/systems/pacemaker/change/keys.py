@@ -17,6 +17,8 @@ from ..config.layout import FENCE_XVM_KEY_PATH, Layout
 from ..types import SharedKey
 from .apply import make_dated_copies
 
+KEY_CHANGES = "the key changes"
+
 
 def list_outdated_keys(keys: Sequence[SharedKey], layout: Layout) -> dict[str, str]:
     """Return path -> why that key has to be written."""
@@ -27,7 +29,7 @@ def _compare_key(key: SharedKey, layout: Layout) -> str:
     if not os.path.exists(key["path"]):
         return "the key is missing"
     if read_bytes(key["path"]) != base64.b64decode(key["content"]):
-        return "the key changes"
+        return KEY_CHANGES
     status = os.stat(key["path"])
     if status.st_mode & stat.S_IRWXO:
         return "other users can read the key"

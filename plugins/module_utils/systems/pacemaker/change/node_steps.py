@@ -8,11 +8,17 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from ....pipeline.errors import shorten_reasons
-from ....pipeline.phases import SharedPhase, Wait
 from ....pipeline.plan import Step, Turn
+from ....pipeline.transaction.interface import plan_watch
 from ..config.nodes import list_resources_on
 from ..types import PacemakerNode
+from .keys import KEY_CHANGES
 from .phases import Expected, Names, Phase, Reset
+
+#: How long clients may wait after Pacemaker has finished a step, until the service listens. In seconds.
+PATIENCE_S = 8
+#: for a restarted node to join a running cluster
+_REJOIN_S = 60
 
 
 def plan_packages(node: PacemakerNode) -> Iterator[Step]:
@@ -46,7 +52,7 @@ def plan_boot(node: PacemakerNode) -> Iterator[Step]:
 def plan_keys(node: PacemakerNode) -> Iterator[Step]:
     """Yield a step for each key of Pacemaker Remote or fence_xvm that is written."""
     for path, reason in node.validation["outdated_keys"].items():
-        yield Step(Phase.KEYS, node.host, f"write {path}", reason)
+        yield Step(Phase.KEYS, node.host, f"write {path}", reason, is_final=reason == KEY_CHANGES)
 
 
 def plan_certificate(node: PacemakerNode) -> Iterator[Step]:
@@ -62,9 +68,8 @@ def plan_reset(node: PacemakerNode) -> Iterator[Step]:
     resources = ", ".join(list_resources_on(node.state, node.state["host_name"]))
     clients = f"{resources} stops" if resources else "nothing"
     if reason := node.values["reset_reason"]:
-        yield Step(
-            Phase.RESET, node.host, "stop, and set its files aside", reason, clients, arguments=Reset(step="reset")
-        )
+        action = "stop, and set its files aside"
+        yield Step(Phase.RESET, node.host, action, reason, clients, arguments=Reset(step="reset"), is_final=True)
     else:
         yield Step(Phase.RESET, node.host, "stop", "it has missed a change", clients, arguments=Reset(step="stop"))
 
@@ -81,7 +86,10 @@ def plan_write(node: PacemakerNode) -> Iterator[Step]:
     """Yield the step that writes corosync.conf and the key."""
     change = node.config["change"]
     if change["action"] != "none":
-        yield Step(Phase.WRITE, node.host, "write corosync.conf", shorten_reasons(change["reasons"]))
+        step = Step(Phase.WRITE, node.host, "write corosync.conf", shorten_reasons(change["reasons"]))
+        yield step
+        if node.state["corosync"]["loaded"] and node.params["current_authkey"] != node.values["authkey"]:
+            yield replace(step, action="replace the key of corosync", reason="the key changes", is_final=True)
 
 
 def plan_start(node: PacemakerNode, join_moves: Sequence[str], *, restarts_all: bool) -> Iterator[Step]:
@@ -98,20 +106,26 @@ def plan_start(node: PacemakerNode, join_moves: Sequence[str], *, restarts_all: 
         yield from _plan_services(node, step)
 
 
-def plan_turn(node: PacemakerNode, services: list[str], joined: Expected) -> Iterator[Step]:
+def plan_turn(node: PacemakerNode, services: list[str], joined: Expected, *, is_alone: bool) -> Iterator[Step]:
     """Yield the turn in which these services of a node restart under its running resources."""
     upgrades = node.validation["upgrades"]
     units = node.params["layout"]["services"]
     reasons = [*(f"a newer {package}" for package in upgrades), *node.validation["restart_reasons"]]
     action = f"restart {', '.join(units[service].removesuffix('.service') for service in services)}"
     start = Step(
-        Phase.START, node.host, action, shorten_reasons(reasons) or "its settings change", turn=Turn(node.host)
+        Phase.START,
+        node.host,
+        action,
+        shorten_reasons(reasons) or "its settings change",
+        turn=Turn(node.host),
+        is_final=bool(upgrades),
     )
     yield replace(start, phase=Phase.STOP_SERVICES, arguments=Names(names=services[::-1]))
     if upgrades:
         yield replace(start, phase=Phase.UPGRADE)
     yield from _plan_services(node, start)
-    yield Step(SharedPhase.WAIT, node.host, arguments=Wait(expected=joined), turn=start.turn)
+    # A node that starts alone waits for dc-deadtime.
+    yield plan_watch(start, patience_s=PATIENCE_S, settle_s=0 if is_alone else _REJOIN_S, expected=joined)
 
 
 def _plan_services(node: PacemakerNode, start: Step) -> Iterator[Step]:
@@ -132,7 +146,9 @@ def plan_record(node: PacemakerNode) -> Iterator[Step]:
 def plan_pcs(node: PacemakerNode) -> Iterator[Step]:
     """Yield the steps that set up pcs. If one node needs that, all log in again."""
     action = f"set up pcs, and the password of user {node.params['layout']['user']}"
-    step = Step(Phase.PCS_ACCOUNT, node.host, action, node.validation["pcs_reason"] or "another node needs it")
+    reason = node.validation["pcs_reason"] or "another node needs it"
+    is_final = node.state["running"] and bool(node.validation["new_password"])
+    step = Step(Phase.PCS_ACCOUNT, node.host, action, reason, is_final=is_final)
     runs_pcsd = not node.values["is_pcsd_stopped"]
     if runs_pcsd:
         yield replace(step, phase=Phase.START_PCSD)

@@ -7,7 +7,7 @@ from __future__ import annotations
 import copy
 import time
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Optional, TypedDict
 from xml.etree.ElementTree import Element, SubElement, fromstring
 
@@ -23,6 +23,7 @@ from ..config.cib.existing import find_existing_objects
 from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
 from ..config.cib.link_fencing import LINK_FENCE_AGENT
 from ..config.cib.link_monitors import LINK_AGENT
+from ..config.cib.marks import list_marked, strip_marks
 from ..config.cib.merge import MergeResult, Scope, merge_cib
 from ..config.cib.resources import list_agent_names
 from ..config.cib.schema import parse_boolean
@@ -31,11 +32,13 @@ from ..config.cib.types import Configuration, Secrets
 from ..config.layout import Layout
 from ..config.status import Status
 from ..read.cli import Cli, are_tools_installed, read_cib_from_disk
+from ..read.saved_change import list_new_failures, read_saved_change
 from ..read.status import Move
 from ..rules.status import format_reason
+from .staging import find_trial
 
 #: Pacemaker keeps no reason why a fence agent has failed.
-_DEVICE_HINT = "A fence device starts only if its agent can log in: check its address, user name and password. "
+_DEVICE_HINT = ". A fence device starts only if its agent can log in: check its address, user name and password"
 
 
 class Report(TypedDict):
@@ -87,12 +90,14 @@ class CibPatcher:
 
     def merge(self, live: Element) -> MergeResult:
         """Return the live CIB with the declared configuration merged in. It has secrets."""
-        existing = find_existing_objects(live).with_members(self.members)
+        plain = strip_marks(live)
+        existing = find_existing_objects(plain).with_members(self.members)
         if self.scope is Scope.FULL:
             existing = existing.for_full_scope()
-        return merge_cib(
-            live, compose_cib(self.configuration, self.secrets, self.agents, existing, self.xml), self.scope
-        )
+        desired = compose_cib(self.configuration, self.secrets, self.agents, existing, self.xml)
+        merged = merge_cib(plain, desired, self.scope)
+        marks = [describe.Change("removes", f"the marks of the trial of {name}") for name in list_marked(live)]
+        return replace(merged, differences=(*merged.differences, *marks))
 
     def compare(self, live: Element) -> tuple[Report, str]:
         """Return what would change, and the patch that does it. The patch has secrets."""
@@ -118,20 +123,38 @@ class CibPatcher:
         )
         return report, patch
 
-    def push(self, attempts: int, timeout_s: int) -> Report:
-        """Patch the CIB, and wait for the cluster. If another program changes the CIB meanwhile, try again."""
+    def push(self, attempts: int, timeout_s: int, *, is_trial: bool = False) -> Report:
+        """Patch the CIB, and wait for the cluster. If another program changes the CIB meanwhile, try again.
+
+        A trial only starts the new resources: see ``find_trial``.
+        """
         for attempt in range(1, attempts + 1):
-            report, patch = self.compare(self.cli.query_cib())
-            if not report["changed"]:
-                return report
+            live = self.cli.query_cib()
+            report, patch = self.compare(live)
+            if is_trial:
+                trial = find_trial(self.cli, live, self.merge(live).cib)
+                patch = self.cli.make_patch(live, trial.cib) if trial else ""
+            if not (report["changed"] and patch):
+                return {**report, "changed": False}
             if self.cli.apply_patch(patch):
-                on_timeout = f"The cluster has the new configuration, but is still busy after {timeout_s} s"
-                self.cli.wait_until_idle(timeout_s, on_timeout)
                 undeclared = set(map(describe.get_object_id, report["left_alone"]))
-                not_started = list_start_failures(self.cli.read_status(), undeclared)
-                return {**report, "attempts": attempt, "not_started": not_started}
+                return {**report, "attempts": attempt, "not_started": self._wait(timeout_s, undeclared)}
             time.sleep(0.1 * attempt)
         raise HostError(f"another program changed the CIB {attempts} times while the patch was made. Run this again")
+
+    def _wait(self, timeout_s: int, undeclared: Collection[str]) -> list[str]:
+        """Wait for the cluster, and return what has failed. In a watched change, the first failure ends it."""
+        on_timeout = f"The cluster has the new configuration, but is still busy after {timeout_s} s"
+        saved = read_saved_change()
+        if saved is None:
+            self.cli.wait_until_idle(timeout_s, on_timeout)
+        elif not self.cli.wait_unless(lambda: bool(list_new_failures(self.cli.read_status(), saved)), timeout_s):
+            raise HostError(on_timeout)
+        status = self.cli.read_status()
+        # The rule failed-since-change says more.
+        failed = {failure["resource"] for failure in list_new_failures(status, saved)} if saved else set()
+        messages = [f"{name} has failed{_advise_device(status, name)}" for name in sorted(failed)]
+        return messages or list_start_failures(status, undeclared)
 
     def _test_change(self, live: Element, merged: Element) -> list[Move]:
         """Check a new CIB with crm_verify, and return the moves that it causes. Old errors and moves do not count."""
@@ -208,6 +231,10 @@ def _format_diffs(live: Element, merged: MergeResult, moves: Sequence[Move], hid
     return list(filter(None, [diff_texts("CIB", before, after), summary]))
 
 
+def _advise_device(status: Status, name: str) -> str:
+    return _DEVICE_HINT if name in status["fencing"]["devices"] else ""
+
+
 def list_start_failures(status: Status, undeclared: Collection[str]) -> list[str]:
     """Return one message for each declared resource that should run, and has failed wherever it was tried."""
     if status["maintenance_mode"]:
@@ -220,9 +247,9 @@ def list_start_failures(status: Status, undeclared: Collection[str]) -> list[str
             if failure["resource"] == name
         ]
         if failures and not resource["active"] and resource["target_role"] != "Stopped" and name not in undeclared:
-            hint = _DEVICE_HINT if resource["agent"].startswith("stonith:") else ""
             messages.append(
-                f"{name} does not run: {'; '.join(failures)}. {hint}See 'journalctl --unit=pacemaker' there. "
+                f"{name} does not run: {'; '.join(failures)}{_advise_device(status, name)}. "
+                f"See 'journalctl --unit=pacemaker' there. "
                 f"After the repair, run 'crm_resource --cleanup --resource={name}'"
             )
     return messages

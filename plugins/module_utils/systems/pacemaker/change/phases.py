@@ -4,9 +4,10 @@
 
 from __future__ import annotations
 
-from typing import Literal, TypedDict
+from typing import Literal, Optional, TypedDict
 
 from ....pipeline.plan import BasePhase
+from ..config.layout import Layout
 
 
 class Phase(BasePhase):
@@ -28,6 +29,8 @@ class Phase(BasePhase):
     REMOVE = "remove"
     WAIT_OFFLINE = "wait_offline"
     RESET = "reset"
+    #: lets the checkpoint show that the next step begins a change
+    NOTE_MAINTENANCE = "note_maintenance"
     MAINTENANCE_ON = "maintenance_on"
     STOP_PACEMAKER = "stop_pacemaker"
     STOP = "stop"
@@ -36,6 +39,8 @@ class Phase(BasePhase):
     RENEW_SBD_HEADERS = "renew_sbd_headers"
     SBD_ON = "sbd_on"
     SBD_OFF = "sbd_off"
+    START_COROSYNC = "start_corosync"
+    MEET = "meet"
 
     # The turn of a node begins with these two.
     STOP_SERVICES = "stop_services"
@@ -46,8 +51,13 @@ class Phase(BasePhase):
     START = "start"
 
     JOIN = "join"
+    WATCH_JOIN = "watch_join"
     MAINTENANCE_OFF = "maintenance_off"
+    SAVE_CIB = "save_cib"
+    TRIAL = "trial"
+    WATCH_TRIAL = "watch_trial"
     CIB = "cib"
+    WATCH_CIB = "watch_cib"
     REMOVE_FROM_CIB = "remove_from_cib"
     RECORD = "record"
     START_PCSD = "start_pcsd"
@@ -59,6 +69,13 @@ class Phase(BasePhase):
     OPERATION = "operation"
     WAIT_REPLICA = "wait_replica"
     RESTART = "restart"
+
+    # Only on a way back. Its other steps have phases from above.
+    UNDO_CIB = "undo_cib"
+    LEAVE = "leave"
+    RENAME = "rename"
+    #: for a cluster that had to be started first
+    UNDO_CIB_LATER = "undo_cib_later"
 
 
 class Names(TypedDict):
@@ -79,6 +96,38 @@ class Reset(TypedDict):
 
     #: ``reset`` also sets its files aside
     step: Literal["reset", "stop"]
+
+
+class Meet(TypedDict):
+    """What corosync has to have on a node, before the run goes on."""
+
+    ids: list[int]
+    #: [link, node id] of those that were down before; None if one link to each member is enough
+    links_down: Optional[list[list[int]]]
+    timeout: int
+
+
+class Timeout(TypedDict):
+    """For a way back, which has no variables: how long the cluster may take."""
+
+    timeout: int
+
+
+class OnNode(TypedDict):
+    """For a way back: where the files are."""
+
+    layout: Layout
+
+
+class Removal(Names, Timeout):
+    """For a way back: the nodes that leave the CIB."""
+
+
+class Undo(Timeout):
+    """How the CIB goes back."""
+
+    #: the new resources that ran before the change
+    adopted: list[str]
 
 
 class SbdOn(TypedDict):

@@ -11,7 +11,6 @@ from ....pipeline.phases import RemoveSecrets, SharedPhase, Wait
 from ....pipeline.plan import Plan, Step
 from ....pipeline.planning.vips import check_new_addresses
 from ....pipeline.refusal import require_acceptance
-from ..config.cib.elements import list_primitives
 from ..config.cib.near_misses import find_near_misses
 from ..config.cib.template import parse_template
 from ..config.keys import list_key_warnings, refuse_replaced_keys
@@ -20,12 +19,12 @@ from ..config.nodes import list_resources_on
 from ..read.cluster import describe_cluster
 from ..rules.node import KINDS
 from ..types import PacemakerCluster, PacemakerNode
-from . import node_steps
+from . import gates, node_steps
+from .cib_steps import LEAVES, find_running_twice, plan_cib
+from .join_steps import plan_join
 from .phases import Expected, Names, Phase
 from .preconditions import ClusterChange, check_preconditions
 from .sbd_plan import check_quorum_stays, plan_sbd, refuse_stops_without_disks
-
-_LEAVES = "it is no longer a member"
 
 
 def plan_change(cluster: PacemakerCluster) -> Plan:
@@ -49,7 +48,10 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
         *find_near_misses(config["configuration"], parse_template(config["cib_xml"])),
         *refuse_replaced_keys(cluster),
     ]
-    require_acceptance([*check_preconditions(change), *findings], cluster.request.acceptance)
+    findings += check_preconditions(change)
+    # The pipeline decides about the gates of availability, because they must not refuse a repair.
+    lifted = {gate.name for gate in gates.GATES if gate.is_for_availability}
+    require_acceptance([finding for finding in findings if finding.rule not in lifted], cluster.request.acceptance)
 
     reload_hosts = [] if restarts_all else _select_reloading_hosts(change)
     loses_quorum = bool(reload_hosts) and not change.has_quorum(change.keys, change.list_node_ids(only_running=True))
@@ -81,16 +83,19 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
         *(step for node in nodes for step in node_steps.plan_write(node)),
         *(Step(Phase.RELOAD, host, "reload corosync on all nodes", "corosync.conf changes") for host in reload_hosts),
         *sbd.last_steps,
-        *starts,
     ]
-    if starts or reload_hosts or maintenance_off:
-        running = [node for node in nodes if not node.values["stays_stopped"]]
-        steps += [Step(Phase.JOIN, node.host, arguments=Wait(expected=joined)) for node in running]
+    running = [node for node in nodes if not node.values["stays_stopped"]]
+    is_interrupted = any(node.state["cib"]["in_run_maintenance"] for node in running)
+    if stopped or reload_hosts or is_interrupted:
+        # An sbd without its disks must not run without Pacemaker.
+        steps += plan_join(change, starts, joined, waits_for_corosync=not resets)
+    elif starts or maintenance_off:
+        steps += [*starts, *(Step(Phase.JOIN, node.host, arguments=Wait(expected=joined)) for node in running)]
     for host, services in restarts.items():
-        steps += node_steps.plan_turn(cluster.nodes[host], services, joined)
+        steps += node_steps.plan_turn(cluster.nodes[host], services, joined, is_alone=len(running) == 1)
     steps += maintenance_off
     if not cluster.nodes[coordinator].values["stays_stopped"]:
-        steps += _plan_cib(change, has_starts=bool(starts))
+        steps += plan_cib(change, has_starts=bool(starts))
     steps += [step for node in nodes for step in node_steps.plan_record(node)]
     if any(node.validation["pcs_reason"] for node in nodes):
         steps += [step for node in nodes for step in node_steps.plan_pcs(node)]
@@ -99,6 +104,7 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
         steps=steps,
         expected={host: {"expected_nodes": joined["expected_nodes"]} for host in cluster.nodes if has_stopped_node},
         findings=[*findings, *resets],
+        ending=cluster.nodes[coordinator].validation["ending"],
         warnings=[*_list_warnings(change), *list_key_warnings(config["keys"])],
         new_hosts=[
             host
@@ -160,10 +166,11 @@ def _plan_node_removals(change: ClusterChange) -> Iterator[Step]:
             Phase.REMOVE,
             change.coordinator,
             "stop, and remove its keys and its CIB",
-            _LEAVES,
+            LEAVES,
             clients,
             subject=node["host"],
             arguments=Names(names=[node["host"]]),
+            is_final=True,
         )
         yield step
         secrets: RemoveSecrets = {**describe_leaving(change.config, change.state), "hosts": [node["host"]]}
@@ -188,38 +195,8 @@ def _plan_maintenance(change: ClusterChange, *, is_needed: bool) -> tuple[list[S
     if not (enabling or any(node.state["cib"]["in_run_maintenance"] for node in staying)):
         return [], []
     reason = "all nodes are back" if enabling else "an interrupted run has left it on"
-    return enabling, [Step(Phase.MAINTENANCE_OFF, change.coordinator, "disable maintenance mode", reason)]
-
-
-def _plan_cib(change: ClusterChange, *, has_starts: bool) -> Iterator[Step]:
-    """Yield a step for each change of the CIB, and for each move of a resource that it causes."""
-    host = change.coordinator
-    removed = [node["name"] for node in change.config["change"]["removed_nodes"]]
-    for name in removed:
-        yield Step(Phase.REMOVE_FROM_CIB, host, f"remove {name} from the CIB", _LEAVES, arguments=Names(names=[name]))
-    validation = change.cluster.nodes[host].validation
-    stops = "; ".join(f"{name} stops on {', '.join(hosts)}" for name, hosts in _find_running_twice(change))
-    clients = "see below" if validation["cib_moves"] or stops else "nothing"
-    for message in validation["cib_changes"]:
-        yield Step(Phase.CIB, host, "change the CIB", message, clients)
-    moves = validation["cib_moves"]
-    if not moves and stops and validation["cib_changes"]:
-        moves = [stops]
-    for message in moves:
-        yield Step(Phase.CIB, host, "wait for the cluster", "the CIB changes", message)
-    # A node that has joined gets its attributes.
-    if (has_starts or removed) and not (validation["cib_changes"] or moves):
-        yield Step(Phase.CIB, host, "change the CIB", "if that is needed when the nodes have joined or left")
-
-
-def _find_running_twice(change: ClusterChange) -> Iterator[tuple[str, list[str]]]:
-    """Yield each new resource that is active on several hosts already, with these hosts."""
-    template = parse_template(change.config["cib_xml"])
-    names = [primitive.name for primitive in list_primitives(template.list_objects("resources"))]
-    for name in (*change.config["params"]["expected_resources"], *names):
-        hosts = [host for host, node in change.cluster.nodes.items() if name in node.validation["active_resources"]]
-        if len(hosts) > 1 and name not in change.state["resources"] and not change.state["maintenance_mode"]:
-            yield name, hosts
+    notes = [Step(Phase.NOTE_MAINTENANCE, node.host) for node in staying if enabling]
+    return [*notes, *enabling], [Step(Phase.MAINTENANCE_OFF, change.coordinator, "disable maintenance mode", reason)]
 
 
 def _report_undeclared(change: ClusterChange, *, has_work: bool) -> str:
@@ -259,7 +236,7 @@ def _list_warnings(change: ClusterChange) -> Iterator[str]:
                 f"{host}: the node name is {name}, but the host name is {host_name}. Some agents need both equal. "
                 "Change pacemaker_node_name, or let the role node set the host name (node_manage_hostname)"
             )
-    for name, hosts in _find_running_twice(change):
+    for name, hosts in find_running_twice(change):
         yield f"{name} is active on {' and '.join(hosts)}. Pacemaker will stop it there, and start it on one node"
     if disabled_hosts := [host for host in changing if not cluster.nodes[host].params["enabled"]]:
         yield f"pacemaker_enabled is false: after a reboot, {' and '.join(disabled_hosts)} must be started by hand"

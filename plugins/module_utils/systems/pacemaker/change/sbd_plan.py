@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
@@ -59,6 +59,9 @@ def plan_sbd(cluster: PacemakerCluster, coordinator: str) -> SbdPlan:
         change = node.validation["sbd"]
         if change["files_differ"] or (change["reasons"] and _stays_up(node)):
             plan.last_steps.append(_plan_switch(node))
+    if cluster.nodes[coordinator].state["running"]:
+        plan.first_steps = [replace(step, is_final=True) for step in plan.first_steps]
+        plan.last_steps = [replace(step, is_final=True) for step in plan.last_steps]
     plan.findings += _check_members(cluster, coordinator, plan)
     return plan
 

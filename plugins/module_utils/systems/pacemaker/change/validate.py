@@ -32,6 +32,7 @@ from ..config.cib.elements import MONITOR_ID_PREFIXES, Primitive, get_id, list_p
 from ..config.cib.existing import ExistingObjects, is_in_run_maintenance, read_properties
 from ..config.cib.group_agents import CHECK_AGENT, add_group_agents
 from ..config.cib.merge import Scope
+from ..config.cib.monitors import compute_watch_s
 from ..config.cib.rename import rename_nodes
 from ..config.cib.resources import AgentInputs, build_resources
 from ..config.cib.schema import parse_boolean
@@ -51,11 +52,13 @@ from ..read.status import Move
 from ..read.summary import read_promotion_scores
 from ..rules.local import find_starts_beside_unit
 from ..types import Config, Validation
-from .endings import find_endings
+from .endings import find_endings, name_clients
 from .keys import list_outdated_keys
+from .links import try_new_links
 from .patch import CibPatcher
 from .pcs import check_pcs_setup, find_new_password
 from .sbd_validate import make_no_change, validate_sbd, validate_sbd_fencing
+from .staging import find_trial
 
 STARTS_OUTSIDE_CLUSTER = Gate(
     "starts-outside-cluster", "A declared resource also starts without Pacemaker", "It would run on two nodes", "always"
@@ -109,6 +112,9 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         cib=None,
         cib_changes=[],
         cib_moves=[],
+        trial=[],
+        watch_s=0,
+        ending=[],
         join_moves=[],
         undeclared=[],
     )
@@ -118,6 +124,8 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
             "qnetd cannot be asked for a certificate. "
             "Run steadfast.ha.pacemaker with that host up, and in the group pacemaker_qnetd"
         )
+    links = try_new_links(params["host"], config["change"]["node_id"], config["loaded_nodes"], keys)
+    validation["findings"] += [finding.to_data() for finding in links]
     validate_sbd(cli.run, config, validation)
     _validate_cib(cli, config, validation)
     validation["is_pending"] = _has_pending_changes(config, validation)
@@ -248,15 +256,19 @@ def compare_cib(patcher: CibPatcher, live: Element, config: Config, validation: 
         validation["warnings"].append(
             "maintenance-mode is on after this run, so nothing is restarted or moved until it ends"
         )
-    visible_moves = [move for move in report["moves"] if _affects_clients(move, live, merged)]
-    validation["cib_changes"] = report["changes"] + [
-        move["message"] for move in report["moves"] if move not in visible_moves
-    ]
+    is_running = bool(live.findall("status/*")) and are_tools_installed()
+    trial = find_trial(patcher.cli, live, merged) if report["changed"] and is_running else None
+    all_moves = trial.moves if trial else report["moves"]
+    visible_moves = [move for move in all_moves if _affects_clients(move, live, merged)]
+    validation["trial"] = trial.names if trial else []
+    validation["watch_s"] = min(compute_watch_s(live, merged), config["params"]["settle_timeout"])
+    validation["cib_changes"] = report["changes"] + [move["message"] for move in all_moves if move not in visible_moves]
     validation["cib_moves"] = [move["message"] for move in visible_moves]
     leaving = [node["name"] for node in config["change"]["removed_nodes"]]
-    if (report["changed"] or leaving) and live.findall("status/*") and are_tools_installed():
+    if (report["changed"] or leaving) and is_running:
         ending = find_endings(patcher.cli, live, merged, config["joining_nodes"], leaving)
         validation["cib_moves"] += [f"{name} ends" for name in ending]
+        validation["ending"] = name_clients(live, ending)
         findings = refuse_endings("its resource, its target-role, its constraints and their tickets", ending)
         moves = [move for move in visible_moves if move["resource"].partition(":")[0] not in ending]
         findings = [*findings, *refuse_demotion(_wait_for_successors(patcher.cli, live, moves, config))]

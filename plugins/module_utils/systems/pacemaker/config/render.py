@@ -122,6 +122,7 @@ def render_config(host: PacemakerHost, render: Render) -> Config:
             for node_id, node in nodes.items()
             if state["quorate"] and node_id not in online_ids and node.name in values["present_nodes"]
         },
+        loaded_nodes={key: value for key, value in state["corosync"]["loaded"].items() if key.startswith("nodelist.")},
         change=change,
         params=params,
         values=values,

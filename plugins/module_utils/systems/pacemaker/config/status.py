@@ -58,6 +58,8 @@ class Failure(TypedDict):
 
     resource: str
     action: str
+    #: whether it only asked if the resource runs
+    is_probe: bool
     node: str
     status: str
     reason: str

@@ -21,7 +21,7 @@ from ansible.module_utils.basic import AnsibleModule
 
 from ....host import systemd
 from ....host.files import read_text
-from ....host.process import HostError, run_checked
+from ....host.process import HostError, poll, run_checked
 from ....pipeline.errors import ValidationError, find_nearest
 from ....trust.commands import describe_unsafe_command
 from ....trust.files import format_refusal
@@ -37,6 +37,8 @@ RunWithInput = Callable[[Sequence[str], Optional[str]], "tuple[int, str, str]"]
 NOT_INSTALLED = 127
 #: the exit code of ``cibadmin --patch`` for a CIB that has changed since the patch was made (CRM_EX_OLD)
 _OUTDATED_PATCH = 103
+#: ``crm_resource --wait`` looks at the cluster once in this time.
+_WAIT_ROUND_S = 2
 _TOOLS = ("cibadmin", "crm_diff", "crm_verify", "crm_simulate", "crm_resource", "crm_mon")
 
 
@@ -168,6 +170,11 @@ class Cli:
             self.check_output("crm_resource", "--wait", f"--timeout={timeout_s:g}s")
         except HostError as error:
             raise HostError(f"{on_timeout}: {error}") from None
+
+    def wait_unless(self, is_done: Callable[[], bool], timeout_s: float) -> bool:
+        """Wait until the cluster has nothing left to do, or ``is_done``. Return False if the time is over first."""
+        command = ["crm_resource", "--wait", f"--timeout={_WAIT_ROUND_S}s"]
+        return poll(lambda: is_done() or self.run(command)[0] == 0, bool, timeout_s, 0.1)
 
 
 def _extract_errors(output: str, marker: str) -> list[str]:

@@ -26,7 +26,7 @@ from ..config.cib.existing import (
 from ..config.corosync import qdevice
 from ..config.corosync.changes import COMPARED_SECTIONS
 from ..config.corosync.file import drop_inline_authkey, summarize_file
-from ..config.corosync.parser import parse_cmap
+from ..config.corosync.parser import parse_cmap, parse_links_down
 from ..config.databases import list_promoted
 from ..config.facts import SlowFacts
 from ..config.layout import TEMPLATE_RECORD_PATH, Layout, get_config_path, get_key_path
@@ -35,7 +35,7 @@ from ..config.sbd.types import UNIT as SBD_UNIT
 from ..config.template_record import parse_record
 from ..rules.databases import find_unpromotable
 from ..rules.gate import check_node
-from ..types import CorosyncState, Expectation, State
+from ..types import ChangeReport, CorosyncState, Expectation, State
 from .alerts import read_alerts
 from .cli import Cli, read_cib_from_disk
 from .failover import find_missing_files, simulate_failover
@@ -44,6 +44,7 @@ from .files import read_files
 from .group_agents import read_checks, read_cloud_addresses
 from .local import list_offers, read_local_resources
 from .replicas import ask_start_guard, list_lagging
+from .saved_change import list_new_failures, read_saved_change
 from .sbd import read_sbd_state
 from .status import make_stopped_status
 from .summary import summarize_cib
@@ -64,15 +65,17 @@ class Query:
     wait_s: float = 0
     #: Whether the part slow also runs the fence agents, and the status command of a cloud address. A check-up does not.
     asks_fence_devices: bool = False
+    #: Whether to compare with what an unfinished change has saved. With the part files, that may run the fence agents.
+    judges_change: bool = False
 
 
 def read_state(node: Inspector, cli: Cli, query: Query) -> State:
     """Return the state of this node. Raises ValidationError, HostError and OSError."""
-    state, cib = poll(lambda: _read_runtime(cli, query), lambda result: _is_final(result[0]), query.wait_s, 1)
+    state, cib = poll(lambda: read_runtime(cli, query), lambda result: _is_final(result[0]), query.wait_s, 1)
     if query.wait_s and any(find_unpromotable(state)) and _is_final(state):
         wait_s = min(query.wait_s, _SCORE_WAIT_S)
         state, cib = poll(
-            lambda: _read_runtime(cli, query), lambda result: not any(find_unpromotable(result[0])), wait_s, 2
+            lambda: read_runtime(cli, query), lambda result: not any(find_unpromotable(result[0])), wait_s, 2
         )
     can_compare = state["cib"]["has_paf"] and not state["maintenance_mode"] and not any(find_unpromotable(state))
     if query.wait_s and can_compare and not state["problems"]:
@@ -95,7 +98,20 @@ def read_state(node: Inspector, cli: Cli, query: Query) -> State:
             missing_files=find_missing_files(cli.run, state, cib),
             unasked_devices=unasked_devices,
         )
+    if query.judges_change and state["running"] and cib is not None:
+        state["change"] = _report_change(cli, state, cib, asks_devices="files" in query.parts)
     return check_node(state)
+
+
+def _report_change(cli: Cli, state: State, cib: Element, *, asks_devices: bool) -> Optional[ChangeReport]:
+    saved = read_saved_change()
+    if saved is None:
+        return None
+    fence_failures = {}
+    if asks_devices and saved["unfenceable"] is not None:
+        failures = check_fence_devices(cli, state, cib).failures
+        fence_failures = {peer: text for peer, text in failures.items() if peer not in saved["unfenceable"]}
+    return ChangeReport(failures=list_new_failures(state, saved), fence_failures=fence_failures)
 
 
 def _is_final(state: State) -> bool:
@@ -105,7 +121,7 @@ def _is_final(state: State) -> bool:
     return not check_node(state)["problems"] or bool(state["manual_stop"]) or waits_for_absent
 
 
-def _read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
+def read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
     """Return the part runtime, with empty ``problems``, and the CIB. That has secrets."""
     layout = query.layout
     processes = []
@@ -158,6 +174,7 @@ def _read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
         "version": "",
         "files": None,
         "slow": None,
+        "change": None,
         "cib": summary,
         "template_record": parse_record(read_text(TEMPLATE_RECORD_PATH)),
         "corosync": corosync,
@@ -230,13 +247,3 @@ def _read_corosync(cli: Cli, layout: Layout, started_at: float) -> CorosyncState
         device=cli.try_output("corosync-qdevice-tool", "-s", "-v") if qdevice.has_device(cmap) else "",
         is_key_loaded=not os.path.exists(key_path) or os.path.getmtime(key_path) <= started_at,
     )
-
-
-def parse_links_down(output: str) -> list[list[int]]:
-    """Return [link, node id] for each peer that ``corosync-cfgtool -s`` shows as not connected."""
-    return [
-        [int(block.split()[0]), int(node_id)]
-        for block in output.split("LINK ID ")[1:]
-        for node_id, status in re.findall(r"nodeid:\s*(\d+):\s*(\S+)", block)
-        if status not in ("localhost", "connected")
-    ]

@@ -83,6 +83,7 @@ def _parse_failure(element: Element) -> Failure:
     return Failure(
         resource=element.get("op_key", "").partition(f"_{action}_")[0],
         action=action,
+        is_probe=element.get("op_key", "").endswith("_monitor_0"),
         node=element.get("node", ""),
         status=element.get("exitstatus", ""),
         # crm_mon escapes it twice

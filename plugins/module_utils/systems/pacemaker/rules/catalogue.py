@@ -11,6 +11,7 @@ from ....catalogue.rules.clients import CLIENTS_NOT_SERVED
 from ....catalogue.rules.root_commands import ROOT_COMMAND_UNSAFE
 from ..types import PacemakerRule
 from . import (
+    change,
     cib,
     corosync,
     corosync_errors,
@@ -29,6 +30,7 @@ RULES: Sequence[PacemakerRule] = (
     CLIENTS_NOT_SERVED,
     *membership.RULES,
     *status.RULES,
+    *change.RULES,
     *local.RULES,
     *template.RULES,
     *databases.RULES,

@@ -111,14 +111,17 @@ def format_reason(failure: Failure) -> str:
     return f" ({failure['reason']})" if failure["reason"] else ""
 
 
+def format_failure(failure: Failure) -> str:
+    """Return a sentence without its full stop."""
+    return (
+        f"{failure['action']} of {failure['resource']} failed on {failure['node']} at {failure['at']}: "
+        f"{failure['status']}{format_reason(failure)}"
+    )
+
+
 def _find_failed_actions(state: State) -> Iterator[Finding]:
     for failure in state["failures"]:
-        yield Finding(
-            "",
-            f"{failure['action']} of {failure['resource']} failed on {failure['node']} at {failure['at']}: "
-            f"{failure['status']}{format_reason(failure)}",
-            subject=failure["resource"],
-        )
+        yield Finding("", format_failure(failure), subject=failure["resource"])
 
 
 _FAILED_ACTION: PacemakerRule = Rule(

@@ -13,9 +13,9 @@ from ....pipeline.errors import shorten_reasons
 from ....pipeline.operations import vip_verbs
 from ....pipeline.operations.verbs import Verb
 from ....pipeline.operations.vip_verbs import REQUESTED, Nodes
-from ....pipeline.phases import SharedPhase, Wait
 from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.refusal import require_acceptance
+from ....pipeline.transaction.interface import plan_watch
 from ..change import gates
 from ..change.phases import Operation, Phase
 from ..change.plan import plan_change
@@ -84,8 +84,9 @@ def plan_restart(cluster: PacemakerCluster) -> Plan:
                 action="wait_replica", node=params["node_name"], resource="", timeout=params["settle_timeout"]
             )
             steps.append(Step(Phase.WAIT_REPLICA, host, arguments=wait, turn=turn))
-        steps.append(dataclasses.replace(_build_step(cluster, host, Phase.RESTART), turn=turn))
-        steps.append(Step(SharedPhase.WAIT, host, arguments=Wait(expected=expected), turn=turn))
+        restart = dataclasses.replace(_build_step(cluster, host, Phase.RESTART), turn=turn)
+        # The resources may still be starting on another node.
+        steps += [restart, plan_watch(restart, patience_s=params["operation_timeout"], expected=expected)]
     return Plan(
         steps=steps,
         expected=dict.fromkeys(cluster.states, expected),

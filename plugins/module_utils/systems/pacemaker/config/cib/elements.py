@@ -28,6 +28,8 @@ MONITOR_ID_PREFIXES = (LINK_ID_PREFIX, CHECK_ID_PREFIX)
 LINK_FENCE_DEVICE = f"{LINK_ID_PREFIX}fence"
 #: starts the id of the meta attributes of a bundle that comes from the user's template
 OWN_BUNDLE_ID_PREFIX = "steadfast-bundle-"
+#: These agents watch or report. They have no clients.
+_WATCHERS = ("ping", "pingd", "ethmonitor", "ClusterMon", "MailTo", "SysInfo", "HealthCPU", "HealthSMART")
 _UNIT_SUFFIXES = (".service", ".socket", ".mount", ".timer", ".path")
 
 
@@ -233,6 +235,12 @@ class Primitive:
     #: its own name, then those of its group and clone
     containers: tuple[str, ...]
     is_cloned: bool
+
+    @property
+    def has_clients(self) -> bool:
+        """Whether it is neither a fence device nor a monitor."""
+        is_own = self.agent.startswith("stonith:") or self.name.startswith(MONITOR_ID_PREFIXES)
+        return not is_own and self.agent.rpartition(":")[2] not in _WATCHERS
 
     @property
     def unit(self) -> str:

@@ -238,3 +238,13 @@ def find_value_line(text: str, *values: str) -> int:
     """Return the first line of a corosync.conf that sets one of these values, or 0. Raises ParseError."""
     config = parse_config(text)
     return min((line for key, line in config.lines.items() if config.keys.get(key) in values), default=0)
+
+
+def parse_links_down(output: str) -> list[list[int]]:
+    """Return [link, node id] for each peer that ``corosync-cfgtool -s`` shows as not connected."""
+    return [
+        [int(block.split()[0]), int(node_id)]
+        for block in output.split("LINK ID ")[1:]
+        for node_id, status in re.findall(r"nodeid:\s*(\d+):\s*(\S+)", block)
+        if status not in ("localhost", "connected")
+    ]
