@@ -20,6 +20,8 @@ class ActionModule(StepAction):
     def run_step(self) -> PlanResult:
         """Return a plan that has only its end: an ``error``, or an ``outcome`` if the play goes on."""
         failure: Failure = to_builtin(PLAN.get(self.task_vars)["failure"])
+        for host in self.hosts:
+            failure["stays"] += to_builtin(self.task_vars["hostvars"][host]["__cluster_undone"]).get("stays", [])
         if failure["decision"] in ("unharmed", "unchanged"):
             message = str(self.task_vars["__cluster_first_reason"]) or f"STOPPED: {format_cause(failure)}"
         else:

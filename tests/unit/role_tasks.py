@@ -245,7 +245,7 @@ class _Walk:
 def _walk_change(role: str, plan: Plan, verb: str) -> tuple[list[str], list[list[str]]]:
     if verb and not plan.changes:
         return [], []
-    walk = _Walk(role, plan.config_steps)
+    walk = _Walk(role, plan.config_steps, is_watched=True)
     # A run includes change.yml also if only the firewall changes.
     names = walk.run("operate.yml" if verb else "change.yml")
     assert plan.changes or not names, f"{names} would be lost: the plan says that nothing changes"

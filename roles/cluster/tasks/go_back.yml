@@ -11,6 +11,8 @@
       {{ "at the task '" ~ ansible_failed_task.name | default('unknown') ~ "': " ~ ansible_failed_result.msg | default('no message')
          if ansible_failed_result is defined else '' }}
     __cluster_way_back_error: ""
+    # A task of the way back may register this. Its list stays has what only the node could know: see WayBack.
+    __cluster_undone: {}
     __cluster_roll_call: [answers]
 
 - name: Look at the cluster, if no watch has just done that
