@@ -75,9 +75,8 @@ class Change:
         conf, was_running = self._former[machine.name]
 
         def describe_units(is_running: bool) -> Any:
-            return {
-                unit: {"is_active": is_running and "qdevice" not in unit, "is_enabled": True} for unit in scope["units"]
-            }
+            active = ["pcsd.service", *(["corosync.service", "pacemaker.service"] if is_running else [])]
+            return {unit: {"is_active": unit in active, "is_enabled": True} for unit in scope["units"]}
 
         return {
             "details": scope["details"],

@@ -121,7 +121,7 @@ CHECK = {"url": "http://127.0.0.1/", "interval": 2, "timeout": 1, "fall": 3, "st
         ({"resources": [{**VIP, "vip": {"address": "192.0.2.100/25"}}, NGINX]}, 5 + 2),
         (add(APP), 10 + 2),
         (add({**APP, "meta": {"target-role": "Stopped"}}), 0),
-        (add(APP, maintenance=True), 0),
+        (add(APP, properties={"maintenance-mode": True}), 0),
         ({"operation_defaults": {"timeout": "1s"}}, 10 + 2),
         ({"groups": [{**WEB, "health_checks": [CHECK]}]}, 20 + 3 * (2 + 1) + 2 + 2),
     ],
