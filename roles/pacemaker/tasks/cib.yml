@@ -27,12 +27,17 @@
   diff: false
   when: "'trial' in __cluster_steps"
 
-- name: Judge the trial
-  ansible.builtin.include_tasks: judge_push.yml
+- name: Check the result of the trial
+  ansible.builtin.include_tasks: check_push.yml
   vars:
-    cluster_watched: watch_trial
     __pacemaker_step: try the new resources
   when: "'trial' in __cluster_plan.phases"
+
+- name: Watch the clients and the monitors after the trial
+  ansible.builtin.include_tasks: ../../cluster/tasks/watch.yml
+  vars:
+    cluster_watched: watch_trial
+  when: "'watch_trial' in __cluster_plan.phases"
 
 - name: Push the changes of the CIB
   steadfast.ha.pacemaker_cib:
@@ -43,11 +48,16 @@
   diff: false
   when: "'cib' in __cluster_steps"
 
-- name: Judge the push
-  ansible.builtin.include_tasks: judge_push.yml
+- name: Check the result of the push
+  ansible.builtin.include_tasks: check_push.yml
+  vars:
+    __pacemaker_step: change the CIB
+
+- name: Watch the clients and the monitors after the push
+  ansible.builtin.include_tasks: ../../cluster/tasks/watch.yml
   vars:
     cluster_watched: watch_cib
-    __pacemaker_step: change the CIB
+  when: "'watch_cib' in __cluster_plan.phases"
 
 - name: Remove former members from the CIB
   steadfast.ha.pacemaker_node:

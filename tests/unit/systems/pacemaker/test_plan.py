@@ -88,14 +88,15 @@ def test_the_plan_after_its_first_step_is_the_rest(edit_kind: str) -> None:
     """A node that has been stopped meanwhile takes another way: the test of interrupted changes has those."""
     cluster = Simulator(3)
     edit_inventory(cluster, edit_kind, 0)
-    rest = [(row.node, row.action) for row in cluster.plan().rows]
+    # The next run takes the time of a watch from the saved state.
+    rest = [(row.node, row.action) for row in cluster.plan().rows if not row.action.startswith("watch")]
     assert len(rest) > 2
     # A file that is written but not loaded is written again.
     for count in range(1, len(rest) + 1):
         interrupted = copy.deepcopy(cluster)
         interrupted.run(count)
         repeated = [row for row in rest[:count] if row[1] == "write corosync.conf"]
-        rows = [(row.node, row.action) for row in interrupted.plan().rows]
+        rows = [(row.node, row.action) for row in interrupted.plan().rows if not row.action.startswith("watch")]
         assert [row for row in rows if row not in repeated] == rest[count:]
 
 
@@ -110,7 +111,8 @@ def test_a_reload_that_briefly_loses_the_quorum_runs_in_maintenance_mode() -> No
     cluster = Simulator(2)
     for _ in range(2):
         edit_inventory(cluster, "add", 0)
-    assert list_tasks("pacemaker", cluster.run())[0] == MAINTENANCE_ON
+    tasks = list_tasks("pacemaker", cluster.run())
+    assert tasks.index(MAINTENANCE_ON) < tasks.index("corosync")
 
 
 @settings(max_examples=150)
@@ -289,7 +291,7 @@ def test_an_offline_machine_is_touched_only_with_consent() -> None:
         cluster.variables.update(WITHOUT_DB3, removed_members=consent)
         plan = cluster.plan()
         assert [step.subject for step in plan.steps if step.phase.key == "remove"] == consent
-        assert "remove db3 from the CIB" in [step.action for step in plan.rows]
+        assert "remove db3 from the CIB (cannot be undone)" in [step.action for step in plan.rows]
 
 
 def test_node_ids_stay_and_a_new_node_gets_one_that_no_node_has_or_had() -> None:

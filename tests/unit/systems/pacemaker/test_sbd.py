@@ -220,7 +220,7 @@ def test_a_change_restarts_the_cluster_between_the_two_changes_of_the_cib() -> N
     phases = list(dict.fromkeys(step.phase.key for step in result.steps if step.action))
     assert phases == [
         *("new_sbd_headers", "withdraw_sbd", "maintenance_on", "stop_pacemaker", "stop", "sbd_on"),
-        *("start", "maintenance_off", "cib"),
+        *("start_corosync", "start", "maintenance_off", "cib"),
     ]
     assert collect_arguments(result, "new_sbd_headers") == {"db1": {"disks": {make_disk()["path"]: ""}}}
     order = ["sbd_prepare", "corosync", "sbd", "start", "cib"]

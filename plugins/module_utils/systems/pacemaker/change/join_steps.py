@@ -21,6 +21,7 @@ from .preconditions import ClusterChange
 _LINK_S = 12
 #: Resources may move to a node that joins, and no task waits for that.
 _JOIN_PATIENCE_S = 30
+_TIMERS = ("totem.token", "totem.token_coefficient", "totem.consensus")
 
 
 def plan_join(
@@ -39,7 +40,8 @@ def plan_join(
             links_down = node.state["corosync"]["links_down"] if is_settled else []
             yield Step(Phase.MEET, node.host, arguments=build_meet(change.keys, ids, links_down))
     yield from starts
-    has_new_timers = _compute_detection_s(change.keys) != _compute_detection_s(change.state["corosync"]["loaded"])
+    loaded = change.state["corosync"]["loaded"]
+    has_new_timers = any(change.keys.get(key) != loaded.get(key) for key in _TIMERS)
     seconds = _compute_detection_s(change.keys) if has_new_timers else 0
     reason = shorten_reasons(change.config["change"]["reasons"])
     for node in nodes:

@@ -232,7 +232,8 @@ def _format_diffs(live: Element, merged: MergeResult, moves: Sequence[Move], hid
 
 
 def _advise_device(status: Status, name: str) -> str:
-    return _DEVICE_HINT if name in status["fencing"]["devices"] else ""
+    is_device = name in status["resources"] and status["resources"][name]["agent"].startswith("stonith:")
+    return _DEVICE_HINT if is_device else ""
 
 
 def list_start_failures(status: Status, undeclared: Collection[str]) -> list[str]:

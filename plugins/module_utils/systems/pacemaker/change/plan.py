@@ -51,7 +51,8 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
     findings += check_preconditions(change)
     # The pipeline decides about the gates of availability, because they must not refuse a repair.
     lifted = {gate.name for gate in gates.GATES if gate.is_for_availability}
-    require_acceptance([finding for finding in findings if finding.rule not in lifted], cluster.request.acceptance)
+    if not all(finding.rule in lifted or cluster.request.acceptance.accepts(finding) for finding in findings):
+        require_acceptance(findings, cluster.request.acceptance)
 
     reload_hosts = [] if restarts_all else _select_reloading_hosts(change)
     loses_quorum = bool(reload_hosts) and not change.has_quorum(change.keys, change.list_node_ids(only_running=True))

@@ -9,7 +9,3 @@
     __pacemaker_not_started: "{{ hostvars[__pacemaker_coordinator]['__pacemaker_cib'].not_started | default([]) }}"
   # Otherwise the watch and the health check tell whether the failure is new.
   when: __pacemaker_not_started | length > 0 and not __cluster_plan.baseline.is_down
-
-- name: Watch the clients and the monitors
-  ansible.builtin.include_tasks: ../../cluster/tasks/watch.yml
-  when: cluster_watched in __cluster_plan.phases
