@@ -56,7 +56,7 @@ def _describe_instance(node: RedisNode, instance: InstanceConfig) -> InstanceDet
     watch_unit = f"{layout['unit_dir']}/{layout['service_name']}-watch@{port}.service"
     return InstanceDetails(
         unit=f"{layout['service_name']}@{port}.service",
-        paths=[instance[kind]["path"] for kind in ("config", "acl", "unit")],
+        paths=[file["path"] for file in (instance["config"], instance["acl"], instance["unit"])],
         support_paths=[watch_unit, f"{node.params['config_dir']}/{port}.json"],
         is_new=state["stopped"] and not (state["files"] or state["id"] or validation["data_format"]),
         run_id=state["run_id"],

@@ -45,6 +45,7 @@ class _Copy:
     @property
     def is_master(self) -> bool:
         own = [member for member in self.state["shard"] if member["id"] == self.state["id"]]
+        # A standalone instance has no such line.
         return all(member["slots"] for member in own)
 
 
@@ -94,7 +95,7 @@ class _Changed(_Copy):
     def why_it_stays(self) -> str:
         """Why it has no former state to go back to, or ''."""
         if self.details["is_new"]:
-            is_in_use = self.state["peers"] or self.state["key_count"] or len(self.shard) > 1
+            is_in_use = self.state["peers"] or self.state["key_count"] or self.state["masters"]
             return f"the new instance {self.name}, because it may have data" if is_in_use else ""
         if self.has_new_files and self.details["restarts"] and not self.details["run_id"]:
             return f"the files of {self.name}, because it did not run with its former ones"

@@ -75,7 +75,7 @@ class InstanceChange:
         prepare_files(self._desired.config, preparations)
         self.write_files()
         start_unit(self._run, self._local.unit, self._desired.config)
-        _remove_loaded_snapshot(self._desired.config)
+        remove_loaded_snapshot(self._desired.config)
 
     def copy_data(self, directory: str) -> None:
         """Copy the data of the instance to ``directory/PORT``. A unit that keeps failing is stopped for that."""
@@ -276,7 +276,7 @@ def _get_snapshot_path(config: Config) -> str:
     return os.path.join(config.get("dir"), os.path.basename(config.get("dbfilename", "dump.rdb")))
 
 
-def _remove_loaded_snapshot(config: Config) -> None:
+def remove_loaded_snapshot(config: Config) -> None:
     """Delete the snapshot that the run took for the restart of an instance without persistence.
 
     A server that never saves would load the run's snapshot at each later start, and deleted keys would return.

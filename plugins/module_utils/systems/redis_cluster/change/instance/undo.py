@@ -17,7 +17,7 @@ from ...config.acl import parse_acl
 from ...config.replies import parse_fields
 from ...read.local import LocalInstance, read_settings
 from ...read.resp import CommandError, Unreachable
-from .change import prepare_aof, repeat_commands, set_settings, start_unit
+from .change import prepare_aof, remove_loaded_snapshot, repeat_commands, set_settings, start_unit
 from .saved import SavedInstance
 
 #: The server gives a manual failover up after 5 s.
@@ -43,17 +43,33 @@ def restart_with_former_files(run: Run, local: LocalInstance, checkpoint: str, *
 
     A master has to hand over first. The plan says ``is_last_copy`` of one that cannot, and that serves no client.
     """
-    with contextlib.suppress(CommandError, Unreachable), local.connect() as client:
-        if (local.started.config_text, local.started.unit_text) == (local.written.config_text, local.written.unit_text):
-            return
-        prepare_aof(client, local, local.written.config)
+    if not _runs_written_files(local):
+        _restart(run, local, is_last_copy=is_last_copy)
+        local = LocalInstance(local.layout, local.port)
+    remove_loaded_snapshot(local.written.config)
+    repeat_commands(local, SavedInstance(checkpoint, local.port).read_commands_by_hand())
+    # It may answer only since the plan.
+    restore_settings(local, checkpoint)
+
+
+def _runs_written_files(local: LocalInstance) -> bool:
+    """A unit that has failed is started again and again, and so also with the restored files."""
+    with contextlib.suppress(CommandError, Unreachable), local.connect():
+        return (local.started.config_text, local.started.unit_text) == (
+            local.written.config_text,
+            local.written.unit_text,
+        )
+    return False
+
+
+def _restart(run: Run, local: LocalInstance, *, is_last_copy: bool) -> None:
     if _is_serving_master(run, local) and not (is_last_copy and not local.started.config.is_volatile):
         raise HostError("it was not restarted, because it is a master, and no replica has taken over")
+    with contextlib.suppress(CommandError, Unreachable), local.connect() as client:
+        prepare_aof(client, local, local.written.config)
     mark_stop(local.unit)
     systemctl(run, "stop", local.unit)
     start_unit(run, local.unit, local.written.config)
-    commands = SavedInstance(checkpoint, local.port).read_commands_by_hand()
-    repeat_commands(LocalInstance(local.layout, local.port), commands)
 
 
 def promote(local: LocalInstance, timeout_s: float) -> None:
