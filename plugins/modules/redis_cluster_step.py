@@ -43,6 +43,7 @@ EXAMPLES = r"""
 RETURN = r"""
 validation: {description: See C(Validation) in C(types.py)., type: dict, returned: with step=validate}
 snapshots: {description: A copy for each port that the caller removes., type: dict, returned: with step=snapshot}
+stays: {description: What was not taken back., type: list, elements: str, returned: with step=restore_settings}
 """
 
 from collections.abc import Callable
@@ -113,12 +114,6 @@ def switch_tls(module: NodeModule, local: LocalInstance) -> None:
     apply.switch_cluster_tls(module.params["config"], local, module.params["tls_switches"])
 
 
-def restore_settings(module: NodeModule, local: LocalInstance) -> None:
-    """Give a running instance the settings that it had before the change."""
-    if names := undo.restore_settings(local, module.params["checkpoint"]):
-        module.warn(f"{local.unit} keeps {', '.join(names)}, because somebody else has changed that since")
-
-
 def promote_by_vote(module: NodeModule, local: LocalInstance) -> None:
     """Let a replica take over from its running master."""
     undo.promote(local, module.params["timeout"])
@@ -140,7 +135,6 @@ CHANGE_STEPS: dict[str, Callable[[NodeModule, LocalInstance], Optional[str]]] = 
     "copy_data": copy_data,
     "take_over": promote_replica,
     "switch_tls": switch_tls,
-    "restore_settings": restore_settings,
     "promote": promote_by_vote,
     "restart_former": restart_former,
 }
@@ -154,6 +148,24 @@ def validate_files(module: NodeModule) -> None:
         module.fail_json(msg=f"{error}. {NEEDS_ROOT}")
     except (HostError, OSError) as error:
         module.fail_json(msg=str(error))
+
+
+def restore_settings(module: NodeModule) -> None:
+    """Give the running instances the settings that they had before the change, and end the module."""
+    params = module.params
+    stays = []
+    errors = []
+    for port in params["ports"]:
+        local = LocalInstance(params["config"]["layout"], port)
+        try:
+            if names := undo.restore_settings(local, params["checkpoint"]):
+                stays.append(f"{', '.join(names)} of {local.unit}, because somebody else has changed that since")
+        except (HostError, CommandError, OSError) as error:
+            # The next instance may be the one that refuses clients.
+            errors.append(f"{local.unit}: {error}")
+    if errors:
+        module.fail_json(msg="; ".join(errors))
+    module.exit_json(changed=True, stays=stays)
 
 
 def change_instances(module: NodeModule) -> None:
@@ -176,7 +188,7 @@ def main() -> None:
     """Run the module."""
     module = NodeModule(
         argument_spec={
-            "step": {"type": "str", "choices": ["validate", *CHANGE_STEPS], "default": "validate"},
+            "step": {"type": "str", "choices": ["validate", "restore_settings", *CHANGE_STEPS], "default": "validate"},
             "config": {"type": "dict", "required": True},
             "ports": {"type": "list", "elements": "int", "default": []},
             "actions": {"type": "dict", "default": {}},
@@ -193,6 +205,8 @@ def main() -> None:
         validate_files(module)
     elif module.check_mode:
         module.exit_json(skipped=True, msg="This step does not support check mode")
+    elif module.params["step"] == "restore_settings":
+        restore_settings(module)
     else:
         change_instances(module)
 

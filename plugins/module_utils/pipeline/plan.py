@@ -95,6 +95,8 @@ class Plan:
     possible_refusals: Sequence[str] = ()
     #: Hosts that the system was never set up on, beside those of ``package_steps``. They are not called unhealthy.
     new_hosts: Sequence[str] = ()
+    #: The same for single instances on the other hosts, as ``Finding.member`` names them.
+    new_members: Sequence[str] = ()
     #: files that the tasks copy from the controller, as ``src`` names them
     local_files: Sequence[str] = ()
     #: printed before the steps

@@ -9,6 +9,7 @@
     config: {layout: "{{ __cluster_steps.restore_settings.layout }}"}
     ports: "{{ __cluster_steps.restore_settings.ports }}"
     checkpoint: "{{ __cluster_plan.checkpoint }}"
+  register: __cluster_undone
   when: "'restore_settings' in __cluster_steps"
 
 - name: Restore the files, and stop the new instances that have not joined

@@ -257,6 +257,14 @@ def test_the_tag_install_does_not_change_the_password() -> None:
     )
 
 
+def test_an_instance_is_new_only_without_files_and_data() -> None:
+    stopped = {"action": "start", "running": False, "stopped": True, "id": ""}
+    assert (
+        make_plan(stopped, done=["n1:7000"]).new_members == [f"{host}:{port}" for host in HOSTS for port in PORTS][1:]
+    )
+    assert make_plan({**stopped, "data_format": 10}).new_members == []
+
+
 def test_a_replaced_machine_gets_its_share_of_masters() -> None:
     assert list_tasks("redis_cluster", make_plan({"action": "start", "id": ""}))[-1] == SPREAD
     assert SPREAD not in list_tasks("redis_cluster", make_plan({"action": "start", "id": "", "slots": 0}))

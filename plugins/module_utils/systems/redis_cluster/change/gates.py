@@ -54,6 +54,11 @@ class PlannedInstance:
         return shorten_reasons(self.validation["reasons"])
 
     @property
+    def is_new(self) -> bool:
+        """Whether it has neither files nor data yet."""
+        return self.state["stopped"] and not (self.state["files"] or self.state["id"] or self.validation["data_format"])
+
+    @property
     def starts_with_data(self) -> bool:
         """Whether the run starts the instance with the data or the node id of an earlier start."""
         return self.action == "start" and bool(self.validation["id"] or self.validation["data_format"])

@@ -98,6 +98,7 @@ def plan_change(cluster: RedisCluster) -> Plan:
         steps=[*_plan_server(cluster), *_plan_support_files(cluster), *steps],
         findings=[*findings, *_check_endings(cluster)],
         new_hosts=[host for host, node in cluster.nodes.items() if _is_new(node.state)],
+        new_members=[instance.name for instance in instances if instance.is_new],
         warnings=_list_warnings(cluster, preview, is_healthy=is_healthy),
         possible_refusals=[f"The run stops if this is still so after the starts: {text}" for text in preview["errors"]],
         report=report,

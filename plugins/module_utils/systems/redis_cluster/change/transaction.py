@@ -19,20 +19,20 @@ from .way_back import plan_way_back
 _NO_NOTICE = r"^(?!\d+:\w \d.* \* )"
 
 
-def _describe_scopes(cluster: RedisCluster, _plan: Plan) -> Optional[dict[str, Scope]]:
+def _describe_scopes(cluster: RedisCluster, plan: Plan) -> Optional[dict[str, Scope]]:
     """An adoption has a way back of its own for each instance. A repair or a rebalance has none."""
     if list_foreign(cluster.states) or cluster.shared_params["state"]:
         return None
-    return {host: _describe_scope(node) for host, node in cluster.nodes.items()}
+    return {host: _describe_scope(node, plan) for host, node in cluster.nodes.items()}
 
 
-def _describe_scope(node: RedisNode) -> Scope:
+def _describe_scope(node: RedisNode, plan: Plan) -> Scope:
     """The password file and the ACL files are left out: clients may already use a new secret."""
     config = node.config
     files = hash_entries(config["support_files"])
     instances = {}
     for instance in config["instances"]:
-        details = _describe_instance(node, instance)
+        details = _describe_instance(node, instance, plan)
         instances[str(instance["port"])] = details
         unit = instance["unit"]["content"]
         files[instance["config"]["path"]] = [hash_text(instance["config"]["content"])]
@@ -48,7 +48,7 @@ def _describe_scope(node: RedisNode) -> Scope:
     )
 
 
-def _describe_instance(node: RedisNode, instance: InstanceConfig) -> InstanceDetails:
+def _describe_instance(node: RedisNode, instance: InstanceConfig, plan: Plan) -> InstanceDetails:
     port = str(instance["port"])
     state = node.state["instances"][port]
     validation = node.validation["instances"][port]
@@ -58,7 +58,7 @@ def _describe_instance(node: RedisNode, instance: InstanceConfig) -> InstanceDet
         unit=f"{layout['service_name']}@{port}.service",
         paths=[file["path"] for file in (instance["config"], instance["acl"], instance["unit"])],
         support_paths=[watch_unit, f"{node.params['config_dir']}/{port}.json"],
-        is_new=state["stopped"] and not (state["files"] or state["id"] or validation["data_format"]),
+        is_new=f"{node.host}:{port}" in plan.new_members,
         run_id=state["run_id"],
         was_master=bool(state["slots"]),
         restarts=validation["action"] in ("start", "restart"),
