@@ -103,7 +103,7 @@ def test_no_trial_where_it_is_not_safe(find: Any, change: dict[str, Any]) -> Non
 
 
 def test_the_push_after_a_trial_gives_the_same_cib(find: Any, serving: Element, builder: Any, programs: Cli) -> None:
-    change = add(APP, members="app vip nginx", orders=[{"first": "app", "then": "nginx"}])
+    change = add(APP, orders=[{"first": "app", "then": "web"}])
     direct, staged = (builder.merge({**SERVING, **change}, cib).cib for cib in (serving, strip_marks(find(change).cib)))
     assert describe_objects(staged) == describe_objects(direct)
     assert programs.verify_cib(keep_stopped(direct, ["app", "vip"])) == []
