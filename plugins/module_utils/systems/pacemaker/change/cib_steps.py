@@ -40,8 +40,8 @@ def plan_cib(change: ClusterChange, *, has_starts: bool) -> Iterator[Step]:
         seconds = 0
     yield from pushes
     if is_watched:
-        push = replace(pushes[0], reason=shorten_reasons(validation["cib_changes"]))
-        yield plan_watch(push, seconds, patience_s=PATIENCE_S, phase=Phase.WATCH_CIB)
+        # The reasons may have values from a vault, which only the printed plan hides.
+        yield plan_watch(replace(pushes[0], reason=""), seconds, patience_s=PATIENCE_S, phase=Phase.WATCH_CIB)
     for name in removed:
         action = f"remove {name} from the CIB"
         yield Step(Phase.REMOVE_FROM_CIB, host, action, LEAVES, arguments=Names(names=[name]), is_final=True)

@@ -9,7 +9,6 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from typing import Optional
 
-from ....pipeline.errors import shorten_reasons
 from ....pipeline.plan import Step
 from ....pipeline.transaction.interface import plan_watch
 from ..config.corosync.parser import Keys, index_nodes
@@ -43,9 +42,8 @@ def plan_join(
     loaded = change.state["corosync"]["loaded"]
     has_new_timers = any(change.keys.get(key) != loaded.get(key) for key in _TIMERS)
     seconds = _compute_detection_s(change.keys) if has_new_timers else 0
-    reason = shorten_reasons(change.config["change"]["reasons"])
     for node in nodes:
-        step = Step(Phase.WRITE, node.host, "load corosync.conf", reason, subject="all")
+        step = Step(Phase.WRITE, node.host, "load corosync.conf", subject="all")
         yield plan_watch(step, seconds, patience_s=_JOIN_PATIENCE_S, expected=joined, phase=Phase.WATCH_JOIN)
 
 

@@ -11,6 +11,7 @@ from xml.etree.ElementTree import Element, fromstring
 from ....checkpoint.steps import restore_state
 from ....checkpoint.types import Restore
 from ....host.process import HostError
+from ..config.cib.elements import MONITOR_ID_PREFIXES
 from ..config.cib.marks import keep_stopped, stop_resources, strip_marks
 from ..config.cib.revert import Push, Reversal, is_same_configuration, list_added, revert_pushes
 from ..config.status import Status
@@ -36,7 +37,7 @@ def undo_pushes(cli: Cli, adopted: Collection[str], timeout_s: int) -> list[str]
     failed = {failure["resource"] for failure in cli.read_status()["failures"]}
     plain = strip_marks(cli.query_cib())
     added = list_added(plain, pushes)
-    leaving = [name for name in added if name not in adopted]
+    leaving = [name for name in added if name not in adopted and not name.startswith(MONITOR_ID_PREFIXES)]
     # Pacemaker would stop a removed resource in no order, beside the one that returns, and fence if that fails.
     if _list_active(cli.read_status(), leaving):
         _change_cib(cli, lambda live: stop_resources(live, leaving))
