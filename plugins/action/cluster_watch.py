@@ -7,7 +7,7 @@ from __future__ import annotations
 import time
 from typing import Any, Optional
 
-from ..module_utils.host.client import TIMEOUT_S, Answer
+from ..module_utils.host.client import TIMEOUT_S, Answer, is_machine_answering
 from ..module_utils.pipeline.transaction.harm import Sight
 from ..plugin_utils.runtime.ansible_internals import get_task_id
 from ..plugin_utils.runtime.connection import watch_connection
@@ -67,7 +67,10 @@ class ActionModule(WatchAction):
                 self._failing_since = None
                 return answers
             self._failing_since = self._failing_since or asked_at
-            if time.time() - self._failing_since >= self.limits.patience_s:
+            # A service that is starting has more than one round.
+            is_starting = self.limits.start_s and all(map(is_machine_answering, answers))
+            since = max(self._failing_since, shared.began) if is_starting else self._failing_since
+            if time.time() - since >= self.limits.patience_s:
                 shared.end()
             if shared.wait(asked_at + _PAUSE_S - time.time()):
                 return answers

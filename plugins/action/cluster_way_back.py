@@ -157,7 +157,14 @@ class ActionModule(StepAction):
         patience_s = _RECHECK_PATIENCE * self._notes["patience_s"]
         # Where the change stays, nothing will settle.
         settle_s = 1 if failure["left"] or failure["lost"] else 0
-        watch = Watch(step="the way back", seconds=0, patience_s=patience_s, settle_s=settle_s, expected={})
+        watch = Watch(
+            step="the way back",
+            seconds=0,
+            patience_s=patience_s,
+            restarts_service=not failure["left"],
+            settle_s=settle_s,
+            expected={},
+        )
         running = self._notes["before"]["problems"]
         return [*steps, *(Step(SharedPhase.RECHECK, host, arguments=watch) for host in differences if host in running)]
 

@@ -20,6 +20,7 @@ from . import mysql
 TIMEOUT_S = 3.0
 #: begins the error of an answer with a status of 500 or more
 SERVER_ERROR = "HTTP status"
+_NO_ANSWER = "no answer within"
 #: A page may take longer than a reaction.
 _PAGE_TIMEOUT_FACTOR = 4
 _PARALLEL_CONNECTIONS = 32
@@ -57,6 +58,11 @@ def ask_services(endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S) ->
     """Return the answer of each endpoint. Each has ``timeout_s`` seconds to accept, and as many to react."""
     with ThreadPoolExecutor(_PARALLEL_CONNECTIONS) as pool:
         return list(pool.map(lambda endpoint: _ask_endpoint(endpoint, timeout_s), endpoints))
+
+
+def is_machine_answering(answer: Answer) -> bool:
+    """Return whether the request has reached a machine, even if its service has not served it."""
+    return not answer["error"].startswith((_NO_ANSWER, "no route to host", "network is unreachable"))
 
 
 def check_ports(endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S) -> list[str]:
@@ -128,7 +134,7 @@ def _ask_service(endpoint: Endpoint, timeout_s: float) -> str:
     try:
         connection = socket.create_connection((endpoint["address"], endpoint["port"]), timeout_s)
     except socket.timeout:
-        return f"no answer within {timeout_s:g} s"
+        return f"{_NO_ANSWER} {timeout_s:g} s"
     except OSError as error:
         return (error.strerror or str(error)).lower()
     with connection:

@@ -128,6 +128,7 @@ class TransactionPlan:
             step=f"the unfinished change of {since}",
             seconds=0 if is_undoing else notes["seconds"],
             patience_s=notes["patience_s"],
+            restarts_service=False,
             settle_s=notes["seconds"] + 2 * notes["patience_s"],
             expected={},
         )

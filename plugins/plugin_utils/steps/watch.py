@@ -59,6 +59,7 @@ class WatchAction(StepAction):
         return Limits(
             seconds=max((watch["seconds"] for watch in watches), default=0),
             patience_s=max((watch["patience_s"] for watch in watches), default=PATIENCE_S) + extra,
+            start_s=timeout if any(watch["restarts_service"] for watch in watches) else 0,
             settle_s=max(
                 (watch["settle_s"] + extra if watch["settle_s"] else timeout for watch in watches), default=timeout
             ),

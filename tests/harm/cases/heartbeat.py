@@ -11,6 +11,11 @@ CHECK = f"{GROUP}/health_checks/0"
 VIP = "{{ lab_networks.service.vips[0] }}"
 SECOND_VIP = "{{ lab_networks.service.vips[1] }}/24"
 QUICK = {"interval": 1, "timeout": 0.5, "fall": 2, "start_period": 2}
+#: nginx counts as started, and listens only after 9 s, as a Java application does.
+SLOW = "/etc/systemd/system/nginx.service.d"
+SLOW_START = (
+    r'[Service]\nType=simple\nPIDFile=\nExecStart=\nExecStart=/bin/sh -c "sleep 9; exec nginx -g \\"daemon off;\\""\n'
+)
 
 
 def install_unit(text: str) -> dict[str, str]:
@@ -67,6 +72,12 @@ RIGHT = [
     Change("longer_deadtime", {"heartbeat_deadtime": "3"}),
     Change("no_failback", {"heartbeat_auto_failback": False}),
     Change("restart_for_the_unit", {"heartbeat_unit_extra": "[Service]\nLimitNOFILE=4096"}),
+    Change(
+        "restart_with_a_slow_service",
+        {"heartbeat_unit_extra": "[Service]\nLimitNOFILE=2048"},
+        prepare={"heartbeat": f"mkdir -p {SLOW}; printf '{SLOW_START}' > {SLOW}/slow.conf; systemctl daemon-reload"},
+        clean_up={"heartbeat": f"rm -r {SLOW}; systemctl daemon-reload"},
+    ),
     Change("one_link_less", {"heartbeat_links/1": ABSENT}),
     Change("metrics", {"heartbeat_metrics_textfile_directory": "/var/lib/metrics"}),
 ]

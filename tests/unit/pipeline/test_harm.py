@@ -64,6 +64,18 @@ def test_a_hand_over_is_no_harm_and_a_longer_outage_is() -> None:
     assert harm.reasons == ["on n2: a request to 192.0.2.10:80 fails: refused"]
 
 
+@pytest.mark.parametrize(("error", "verdict"), [("connection refused", "again"), ("no answer within 3 s", "harm")])
+def test_a_service_that_the_step_has_started_again_gets_its_time_while_its_address_answers(
+    error: str, verdict: str
+) -> None:
+    limits = replace(LIMITS, start_s=60)
+    sight: Any = {"answers": [answer(WEB, error)], "failing_since": 0, "released": [], "acquired": []}
+    assert [judge_round(BEFORE, limits, Round(0, time, {"n2": sight})).verdict for time in (59, 60)] == [
+        verdict,
+        "harm",
+    ]
+
+
 def test_a_rule_that_says_that_clients_are_not_served_has_the_same_patience() -> None:
     assert watch(look(3, errors=[DOWN]), look(6, errors=[DOWN])).verdict == "again"
     assert watch(look(3, errors=[DOWN]), look(7, errors=[DOWN])).verdict == "harm"

@@ -12,7 +12,7 @@ from typing import Literal, Optional, TypedDict
 from ...catalogue.clients import format_endpoint
 from ...catalogue.finding import Finding
 from ...catalogue.output import format_findings
-from ...host.client import Answer
+from ...host.client import Answer, is_machine_answering
 from ..planning.baseline import identify_finding
 from .observation import Observation
 
@@ -60,6 +60,8 @@ class Limits:
     seconds: float
     patience_s: float
     settle_s: float
+    #: the patience with a service that is still starting, if it is longer
+    start_s: float = 0
 
 
 @dataclass(frozen=True)
@@ -95,8 +97,9 @@ def judge_round(before: Observation, limits: Limits, seen: Round, earlier: Optio
     problems = {host: list(entries) for host, entries in seen.problems.items() if entries}
     progress = _advance(limits, seen, errors, list(problems), earlier)
     failures = _describe_failures(seen.sights)
-    outages = [sight["failing_since"] for sight in seen.sights.values()] + [progress["outage_since"]]
-    is_out_too_long = any(since is not None and seen.ended - since >= limits.patience_s for since in outages)
+    outages = [(sight["failing_since"], _get_patience_s(limits, sight)) for sight in seen.sights.values()]
+    outages.append((progress["outage_since"], limits.patience_s))
+    is_out_too_long = any(since is not None and seen.ended - since >= patience_s for since, patience_s in outages)
     flapping = [
         f"{name} has moved {count} times" for name, count in progress["moves"].items() if count >= _FLAPPING_MOVES
     ]
@@ -113,6 +116,11 @@ def judge_round(before: Observation, limits: Limits, seen: Round, earlier: Optio
     # Their words may differ: a repair may have got half way.
     are_old = all(before["problems"].get(host) for host in problems)
     return Judgement("unsettled" if are_old and not errors else "harm", progress, reasons)
+
+
+def _get_patience_s(limits: Limits, sight: Sight) -> float:
+    is_starting = all(is_machine_answering(answer) for answer in sight["answers"])
+    return max(limits.patience_s, limits.start_s if is_starting else 0)
 
 
 def _advance(

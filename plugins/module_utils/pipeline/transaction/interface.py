@@ -73,6 +73,7 @@ def plan_watch(
     seconds: float = 0,
     *,
     patience_s: float = 0,
+    restarts_service: bool = False,
     settle_s: float = 0,
     expected: Optional[Arguments] = None,
     phase: BasePhase = SharedPhase.WATCH,
@@ -83,6 +84,7 @@ def plan_watch(
         step=f"{row.node}: {row.action}" + (f" ({row.reason})" if row.reason else ""),
         seconds=math.ceil(seconds),
         patience_s=max(math.ceil(patience_s), PATIENCE_S),
+        restarts_service=restarts_service,
         settle_s=math.ceil(settle_s),
         expected=expected,
     )

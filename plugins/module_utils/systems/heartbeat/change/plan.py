@@ -207,7 +207,15 @@ def _plan_turn(cluster: HeartbeatCluster, node: HeartbeatNode) -> Iterator[Step]
 def _plan_watch(
     cluster: HeartbeatCluster, node: HeartbeatNode, write: Step, expected: Optional[ExpectedArguments]
 ) -> Step:
-    return plan_watch(write, node.validation["trial_s"], patience_s=compute_patience_s(cluster), expected=expected)
+    validation = node.validation
+    is_moving = validation["action"] in ("restart", "start") or bool(_list_moves(cluster, node))
+    return plan_watch(
+        write,
+        validation["trial_s"],
+        patience_s=compute_patience_s(cluster),
+        restarts_service=is_moving,
+        expected=expected,
+    )
 
 
 def _build_expected(cluster: HeartbeatCluster, node: HeartbeatNode) -> ExpectedArguments:

@@ -104,7 +104,9 @@ def plan_restart(cluster: HeartbeatCluster) -> Plan:
         steps += [_build_hand_over(node, restart), restart]
         # On all nodes, because only the holder knows that a failback is still to come.
         for host, host_expected in expected.items():
-            watch = plan_watch(restart, patience_s=compute_patience_s(cluster), expected=host_expected)
+            watch = plan_watch(
+                restart, patience_s=compute_patience_s(cluster), restarts_service=True, expected=host_expected
+            )
             steps.append(replace(watch, host=host))
     return _build_plan(cluster, steps, f"heartbeat was restarted on {', '.join(order)}.")
 
