@@ -52,13 +52,14 @@ def test_a_version_is_removed_only_after_its_sessions_have_ended(site: Any) -> N
 
 
 @pytest.mark.slow
-def test_a_version_that_cannot_read_the_sessions_is_rolled_back(site: Any) -> None:
+def test_a_version_that_cannot_read_the_sessions_gets_no_users(site: Any) -> None:
     with open_session(site, "app1", "bits") as cookie:
         plan = site.plan(environment={"JAVA_OPTS": "-Djdk.serialFilter=!java.util.BitSet"})
         restart = collect_turns(plan, "restart")[0]
         failure = site.run_task("restart", "app1", restart["app1"])
-        assert "runs as it did before" in failure
+        assert not site.tomcats["app1"].pid
         assert failure.endswith("-e ha_accept=sessions-not-copied:/shop")
+        site.apply(site.plan())
         site.wait_until_healthy()
         assert b"bits" in sessions.fetch(f"{site.url}/shop/", "", cookie).body
 
