@@ -159,7 +159,9 @@ def _check_page(
         state["faults"].append(_build_fault("no-worker-serves", f"{path}: no worker can serve it", path))
         return
     visits = [(url, host, "") for url, host in urls]
-    visits += [(url, host, file.workers[name].route) for url, host in urls[:1] for name in members]
+    # The first address is loopback. One Tomcat may serve that, and refuse all other clients.
+    ends = dict.fromkeys([*urls[:1], *urls[-1:]])
+    visits += [(url, host, file.workers[name].route) for url, host in ends for name in members]
     is_refused = bool(visits)
     for url, host, route in visits:
         code, rule, problems = _check_url(page, url, host, route, state)
