@@ -92,7 +92,7 @@ def drain_nodes(module: NodeModule, client: Client) -> bool:
 
 def main() -> None:
     """Run the module."""
-    states = {
+    states: dict[str, Callable[[Client], bool]] = {
         "limited": allocation.limit_allocation,
         "open": allocation.allow_allocation,
         "drained": lambda client: drain_nodes(module, client),

@@ -47,7 +47,9 @@ class _Planner:
             (host for host, state in states.items() if state["master"]),
             key=lambda host: (host in self._changed, bool(states[host]["write_error"])),
         )
-        self._view: NodeView = states[self._joined[0]] if self._joined else {**NO_VIEW, "running": False}
+        self._view: NodeView = {**NO_VIEW, "running": False}
+        if self._joined:
+            self._view = states[self._joined[0]]
         self._left: dict[str, str] = {}
 
     def _has_changed(self, host: str) -> bool:
@@ -219,7 +221,8 @@ class _Planner:
             return ""
         if self._details[host]["had_only_copies"]:
             return "it would have to stop, and has the only copy of a shard"
-        if is_needed_for_quorum({**view, "members": [*view["members"], *view["voting"]]}, name):
+        complete: NodeView = {**view, "members": [*view["members"], *view["voting"]]}
+        if is_needed_for_quorum(complete, name):
             return "it would have to stop, and the cluster needs its vote"
         return ""
 
