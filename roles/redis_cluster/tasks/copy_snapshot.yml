@@ -26,13 +26,13 @@
         file: "{{ __redis_cluster_upload.path }}"
         binary: "{{ __redis_cluster_config.server.binary }}"
         user: "{{ __redis_cluster_config.server.user }}"
-        replace: "{{ __cluster_steps.restore.replaces }}"
-        config_file: "{{ __cluster_steps.restore.config_file }}"
+        replace: "{{ __cluster_steps.copy_keys.replaces }}"
+        config_file: "{{ __cluster_steps.copy_keys.config_file }}"
         check_memory: "{{ __redis_cluster_config.goal.check_memory }}"
-        spaces: "{{ __cluster_steps.restore.spaces }}"
+        spaces: "{{ __cluster_steps.copy_keys.spaces }}"
         reserved: >-
           {{ __redis_cluster_restored.reserved
-          if __redis_cluster_is_checking | bool and __redis_cluster_snapshot != __cluster_steps.restore.files[0] else {} }}
+          if __redis_cluster_is_checking | bool and __redis_cluster_snapshot != __cluster_steps.copy_keys.files[0] else {} }}
       check_mode: "{{ __redis_cluster_is_checking }}"
       register: __redis_cluster_restored
 

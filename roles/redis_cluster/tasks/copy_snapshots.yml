@@ -6,7 +6,7 @@
   steadfast.ha.on_controller:
     module: ansible.builtin.stat
     arguments: {path: "{{ item }}", checksum_algorithm: sha256, follow: true, get_mime: false}
-  loop: "{{ __cluster_steps.restore.checksums | list }}"
+  loop: "{{ __cluster_steps.copy_keys.checksums | list }}"
   register: __redis_cluster_sums
 
 - name: Refuse a snapshot that has changed since the backup
@@ -17,12 +17,12 @@
   loop: "{{ __redis_cluster_sums.results }}"
   loop_control:
     label: "{{ item.item }}"
-  when: item.stat.checksum | default('') != __cluster_steps.restore.checksums[item.item]
+  when: item.stat.checksum | default('') != __cluster_steps.copy_keys.checksums[item.item]
 
 # Each is uploaded twice, so that no node needs disk space for the whole backup.
 - name: Check all snapshots, and then restore one at a time
   ansible.builtin.include_tasks: copy_snapshot.yml
-  loop: "{{ __cluster_steps.restore.passes | product(__cluster_steps.restore.files) | list }}"
+  loop: "{{ __cluster_steps.copy_keys.passes | product(__cluster_steps.copy_keys.files) | list }}"
   loop_control:
     loop_var: __redis_cluster_pass
   vars:

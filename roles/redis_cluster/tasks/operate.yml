@@ -21,7 +21,7 @@
 
 - name: Hand masters over, restart the instances, or load the new secrets
   ansible.builtin.include_tasks: change.yml
-  when: "'backup' not in __cluster_plan.phases and 'restore' not in __cluster_plan.phases"
+  when: "'backup' not in __cluster_plan.phases and 'copy_keys' not in __cluster_plan.phases"
 
 - name: Keep the replicas of the drained node from taking over
   ansible.builtin.include_tasks: ../../cluster/tasks/rolling.yml
@@ -35,4 +35,4 @@
 
 - name: Read all snapshots of a backup, and copy keys
   ansible.builtin.include_tasks: copy_snapshots.yml
-  when: "'restore' in __cluster_steps"
+  when: "'copy_keys' in __cluster_steps"

@@ -14,6 +14,14 @@
   failed_when: __redis_cluster_failover is failed and __cluster_steps.fail_over.is_required | bool
   when: "'fail_over' in __cluster_steps"
 
+# The first master hands over in a turn of its own, so that this is watched before it restarts.
+- name: Remember that the instance was a master
+  ansible.builtin.set_fact:
+    __redis_cluster_former_master: "{{ __cluster_steps.fail_over.name }}"
+  when:
+    - "'fail_over' in __cluster_steps"
+    - __redis_cluster_failover is changed  # noqa: no-handler - it has to happen within this turn
+
 # In the plan: take a snapshot of N keys, keep a copy.
 - name: Save an RDB snapshot before the restart of {{ __cluster_plan.turns[__cluster_turn_number].name }}
   steadfast.ha.redis_cluster_step:
@@ -53,5 +61,5 @@
   when:
     - "'fail_back' in __cluster_steps"
     - __cluster_turn_result.msg is undefined
-    - __redis_cluster_failover is changed or __cluster_steps.fail_back.is_tried  # noqa: no-handler - it has to happen within this turn
+    - __redis_cluster_former_master | default('') == __cluster_plan.turns[__cluster_turn_number].name
   failed_when: __redis_cluster_failback is failed and __cluster_steps.fail_back.is_required | bool

@@ -38,6 +38,7 @@ RESTART = {"action": "restart"}
 MOVE = {"accept": ["data-move"]}
 RUNNING = {**create_stopped_instance(), "running": True, "stopped": False, "server": "redis 7.0.15", "replicas": 1}
 FAIL_OVER = "Let a replica take over"
+REMEMBER = "Remember that the instance was a master"
 FAIL_BACK = "Make the instance a master again, if it was one"
 SPREAD = "Spread the masters over the machines"
 
@@ -136,7 +137,7 @@ def test_a_restart_has_one_turn_for_each_instance_and_replicas_come_first() -> N
     assert list_tasks("redis_cluster", result) == ["rolling"]
     assert list_turns(result) == [f"{host}:{port}" for port in ("7001", "7000") for host in HOSTS]
     assert set(map(tuple, list_turn_tasks("redis_cluster", result))) == {
-        (FAIL_OVER, RESTART_INSTANCE, "wait_healthy", FAIL_BACK)
+        (FAIL_OVER, REMEMBER, RESTART_INSTANCE, "wait_healthy", FAIL_BACK)
     }
 
 

@@ -14,6 +14,7 @@ from module_utils.pipeline.types import Cluster, build_nodes
 from module_utils.systems.redis_cluster.change.details import merge_details
 from module_utils.systems.redis_cluster.change.way_back import plan_way_back
 from module_utils.systems.redis_cluster.read.instance import create_stopped_instance
+from module_utils.systems.redis_cluster.system import REDIS_CLUSTER
 from redis_world import HOSTS, make_state
 from role_tasks import list_way_back_tasks
 
@@ -207,3 +208,11 @@ def test_a_later_plan_keeps_the_state_before_the_first_and_adds_what_it_does(wor
     second = {**first, "run_id": "second", "was_master": False, "revokes": True}
     earlier, later = ({"instances": {"7000": details}, "tmpfiles_path": ""} for details in (first, second))
     assert merge_details(earlier, later)["instances"] == {"7000": {**first, "revokes": True}}
+
+
+@pytest.mark.parametrize(("failing", "is_serving"), [("n2:7000", True), ("n1:7000", False)])
+def test_a_change_is_watched_while_one_shard_takes_writes(world: World, failing: str, is_serving: bool) -> None:
+    world.refuse_writes(failing)
+    master = {**world.states["n1:7000"], "slots": 1, "is_cluster_ok": True}
+    state: Any = make_state(instances={"7000": master}, findings=world.findings)
+    assert REDIS_CLUSTER.transaction.is_serving(state) == is_serving

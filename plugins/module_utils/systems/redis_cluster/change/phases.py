@@ -57,7 +57,7 @@ class Phase(BasePhase):
     # The verbs drain, backup and restore.
     MARK_AFTER = "mark_after"
     BACKUP = "backup"
-    RESTORE = "restore"
+    COPY_KEYS = "copy_keys"
 
     # The way back.
     RESTORE_SETTINGS = "restore_settings"
@@ -134,8 +134,6 @@ class Failover(TypedDict):
     name: str
     #: whether the run stops if that fails
     is_required: bool
-    #: whether it has handed over in a turn before that of its restart
-    is_tried: bool
 
 
 class Restart(TypedDict):

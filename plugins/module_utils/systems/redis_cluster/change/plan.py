@@ -385,8 +385,8 @@ def _plan_turn(cluster: RedisCluster, instance: PlannedInstance, *, is_forced: b
     # Also a replica: it may have become a master since the plan.
     fails_over = has_failover(cluster.shared_params)
     is_required = not (is_forced or explain_missing_successor(cluster, instance))
-    failover = Failover(name=instance.name, is_required=is_required, is_tried=is_trial and fails_over and is_required)
-    if failover["is_tried"]:
+    failover = Failover(name=instance.name, is_required=is_required)
+    if is_trial and fails_over and is_required:
         trial = replace(restart, phase=Phase.FAIL_OVER, arguments=failover, turn=Turn(instance.name))
         yield from (trial, plan_watch(trial, settle_s=SETTLE_S))
     if needs_snapshot(cluster, instance):

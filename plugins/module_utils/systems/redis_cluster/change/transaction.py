@@ -69,6 +69,15 @@ def _describe_instance(node: RedisNode, instance: InstanceConfig, plan: Plan) ->
     )
 
 
+def _is_serving(state: State) -> bool:
+    """The other shards go on while one is down."""
+    failing = [finding["subject"] for finding in state["findings"] if finding["rule"] == "write-fails"]
+    return any(
+        instance["slots"] and instance["is_cluster_ok"] and set(failing).isdisjoint(instance["addresses"])
+        for instance in state["instances"].values()
+    )
+
+
 TRANSACTION: Transaction[Params, State, Values, NodeConfig, Validation] = Transaction(
     describe_scopes=_describe_scopes,
     plan_way_back=plan_way_back,
@@ -85,4 +94,5 @@ TRANSACTION: Transaction[Params, State, Values, NodeConfig, Validation] = Transa
     # Each node writes to each master that its own instances know. The variables may be the mistake.
     watch_arguments={"write_test": True},
     merge_details=merge_details,
+    is_serving=_is_serving,
 )

@@ -95,7 +95,7 @@ def plan_restore(cluster: RedisCluster) -> Plan:
         config_file=f"{cluster.nodes[coordinator].params['config_dir']}/{port}.conf",
     )
     return Plan(
-        steps=[make_step(Phase.RESTORE, coordinator, row, restore) for row in rows],
+        steps=[make_step(Phase.COPY_KEYS, coordinator, row, restore) for row in rows],
         expected=build_expected(cluster),
         warnings=warnings,
         report=f"The restore takes {_describe_backup(backup)}.{_describe_others(params['backups'], backup)}",
