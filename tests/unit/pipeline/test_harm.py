@@ -81,6 +81,12 @@ def test_a_rule_that_says_that_clients_are_not_served_has_the_same_patience() ->
     assert watch(look(3, errors=[DOWN]), look(7, errors=[DOWN])).verdict == "harm"
 
 
+def test_a_member_that_the_run_adds_need_not_run_yet() -> None:
+    stopped = replace(NO_STANDBY, host="n1", instance="7002")
+    befores = [observe(STATES, None, [], names) for names in (["n1:7002"], ["n1:7003"])]
+    assert [watch(look(60, errors=[stopped]), before=before).verdict for before in befores] == ["good", "harm"]
+
+
 def test_a_move_gives_the_checks_their_time_again_and_the_third_one_is_flapping() -> None:
     assert watch(look(7, moves=True), look(14)).verdict == "again"
     assert watch(look(7, moves=True), look(9, moves=True), look(17)).verdict == "good"

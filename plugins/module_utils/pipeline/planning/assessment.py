@@ -151,11 +151,12 @@ def decide_plan(
         planned.findings = [replace(entry, refusal="never") if entry.may_come else entry for entry in planned.findings]
     new_hosts = _list_new_hosts(cluster, plan)
     running = _apply_before(system, cluster, new_hosts, clients)
-    running.findings = [entry for entry in running.findings if not (plan and entry.member in plan.new_members)]
+    new_members = plan.new_members if plan else ()
+    running.findings = [finding for finding in running.findings if finding.member not in new_members]
     if cluster.validated and (plan is None or any(row.reason != IF_NEEDED for row in plan.rows)):
         running.findings = _drop_leaving(running.findings, planned_facts)
     health = fit_remedies(system, judge_health(running, acceptance), cluster.variables)
-    observation = observe(cluster.states, clients, health.errors)
+    observation = observe(cluster.states, clients, health.errors, new_members)
     if any(map(system.transaction.is_serving, cluster.states.values())):
         observation["is_down"] = False
     gates += plan.findings if plan else ()

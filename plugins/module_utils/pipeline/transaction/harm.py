@@ -94,6 +94,7 @@ class Judgement:
 def judge_round(before: Observation, limits: Limits, seen: Round, earlier: Optional[Progress] = None) -> Judgement:
     """Harm is a difference: something served, or could take over, and has not done so for too long."""
     errors = [finding for finding in seen.errors if identify_finding(finding) not in before["errors"]]
+    errors = [finding for finding in errors if finding.member not in before["new_members"]]
     problems = {host: list(entries) for host, entries in seen.problems.items() if entries}
     progress = _advance(limits, seen, errors, list(problems), earlier)
     failures = _describe_failures(seen.sights)

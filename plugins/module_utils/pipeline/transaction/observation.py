@@ -30,19 +30,27 @@ class Observation(TypedDict):
     requests: list[Request]
     #: What verify would fail for, by ``identify_finding``. Without any, the cluster could lose a node.
     errors: list[str]
+    #: See ``Plan.new_members``. They do not run before their step, or after a way back. The last check judges them.
+    new_members: list[str]
     #: running host -> its problems
     problems: dict[str, list[str]]
     #: whether no client is served, so that a change can do no harm
     is_down: bool
 
 
-def observe(states: Mapping[str, CommonState], clients: Optional[Clients], errors: Sequence[Finding]) -> Observation:
+def observe(
+    states: Mapping[str, CommonState],
+    clients: Optional[Clients],
+    errors: Sequence[Finding],
+    new_members: Sequence[str] = (),
+) -> Observation:
     """Return the observation. ``errors`` are those that verify would report."""
     requests = list(_list_served_requests(clients or Clients()))
     running = {host: state for host, state in states.items() if state["running"]}
     return Observation(
         requests=requests,
         errors=[identify_finding(finding) for finding in errors],
+        new_members=list(new_members),
         problems={host: list(state["problems"]) for host, state in running.items()},
         is_down=not running or (not requests and any(finding.is_outage_now for finding in errors)),
     )
