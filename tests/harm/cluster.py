@@ -8,6 +8,7 @@ import hashlib
 import json
 import os
 import signal
+import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
@@ -70,11 +71,13 @@ class Trial:
         self.example.write_inventory(self.change.former)
         return self._run("former", "")
 
-    def demand_former_state(self) -> None:
+    def demand_former_state(self, verify_within_s: float = 0) -> None:
         """Raise AssertionError unless the former inventory is in force, and no saved state is left."""
         self.demand_no_saved_state()
         self.example.write_inventory(self.change.former)
-        verify = self._run("verify", "_verify")
+        deadline = time.monotonic() + verify_within_s
+        while (verify := self._run("verify", "_verify")).code and time.monotonic() < deadline:
+            time.sleep(15)
         verify.demand(not verify.code, "verify passes")
         again = self.go_back()
         again.demand(not again.code and not has_changed(again.output), "the former inventory gives changed=0")

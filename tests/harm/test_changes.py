@@ -22,6 +22,8 @@ pytestmark = pytest.mark.logged
 
 #: They fit into the memory that the lab gives to Redis.
 REDIS_KEYS = 3000
+#: After a power loss, verify of Redis fails until the watchers have spread the masters again. No run does that.
+FAILBACK_S = 120
 
 
 def find_record(trial: Trial) -> Path:
@@ -96,7 +98,7 @@ def test_the_way_back_ends_no_service_after_a_power_loss(trial: Trial, change: H
             if example.lab.power_state(node) == "off":
                 example.lab.power_on(node)
             trial.go_back().demand_outcome(Outcome.HARMLESS, Outcome.TAKEN_BACK)
-        trial.demand_former_state()
+        trial.demand_former_state(FAILBACK_S)
 
 
 @pytest.mark.changes("WRONG_VALUES")
