@@ -34,12 +34,14 @@ class ActionModule(WatchAction):
         results = {host: result for host, result in results.items() if result["began"] == began}
         states = {host: result["state"] for host, result in results.items() if "state" in result}
         plan = PLAN.get(self.task_vars)
+        problems = {host: self._list_problems(host, result) for host, result in results.items()}
         seen = Round(
             began=began,
             ended=time.time(),
             sights={host: result["sight"] for host, result in results.items()},
             errors=self._apply_rules(states),
-            problems={host: self._list_problems(host, result) for host, result in results.items()},
+            problems=problems,
+            is_hopeless=any(problems[host] and self.system.transaction.has_given_up(states[host]) for host in states),
             lost=[host for host in plan["hosts"] if host not in results],
         )
         judgement = judge_round(self.before, self.limits, seen, self.progress)

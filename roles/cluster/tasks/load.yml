@@ -28,7 +28,11 @@
       register: __cluster_journal
       changed_when: false
       failed_when: false
+      # The last message of a way back has the log, too.
+      when: __cluster_is_watched is undefined
 
     - name: Fail with the log of the daemon
       ansible.builtin.fail:
-        msg: "{{ __cluster_loaded.msg | default('no message') }} End of its log: {{ __cluster_journal.stdout | default('none') }}"
+        msg: >-
+          {{ __cluster_loaded.msg | default('no message') | trim }}
+          {{- ' End of its log: ' ~ __cluster_journal.stdout if __cluster_journal.stdout is defined else '' }}

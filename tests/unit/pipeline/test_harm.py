@@ -100,6 +100,10 @@ def test_a_standby_that_cannot_take_over_is_harm_when_it_has_had_its_time(fields
     assert (harm.verdict, harm.has_outage) == ("harm", False)
 
 
+def test_the_run_does_not_wait_for_a_node_that_has_given_up() -> None:
+    assert watch(look(2, problems={"n1": ["the group has failed"]}, is_hopeless=True)).verdict == "harm"
+
+
 def test_a_long_wait_has_few_rounds() -> None:
     """Each round is one more nested include."""
     limits = replace(LIMITS, settle_s=3600)

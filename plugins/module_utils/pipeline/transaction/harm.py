@@ -77,6 +77,8 @@ class Round:
     problems: Mapping[str, Sequence[str]] = field(default_factory=dict)
     #: the hosts that answered before the run, and do not now
     lost: Sequence[str] = ()
+    #: see ``Transaction.has_given_up``
+    is_hopeless: bool = False
 
 
 @dataclass(frozen=True)
@@ -112,7 +114,8 @@ def judge_round(before: Observation, limits: Limits, seen: Round, earlier: Optio
         return Judgement("harm", progress, reasons, has_outage)
     if not reasons:
         return Judgement("good" if seen.ended >= progress["until"] else "again", progress)
-    if has_outage or seen.ended < max(progress["until"], progress["began"] + limits.settle_s):
+    may_settle = not seen.is_hopeless and seen.ended < max(progress["until"], progress["began"] + limits.settle_s)
+    if has_outage or may_settle:
         return Judgement("again", progress, reasons, has_outage)
     # Their words may differ: a repair may have got half way.
     are_old = all(before["problems"].get(host) for host in problems)

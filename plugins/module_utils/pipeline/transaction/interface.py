@@ -58,6 +58,8 @@ class Transaction(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     plan_way_back: Callable[[Situation[ParamsT, StateT]], WayBack]
     #: The rules that judge a step. They have to hold also while only some nodes have the change. All judge the end.
     step_rules: Collection[str] = ()
+    #: Return whether a node has a problem that stays, however long the run waits.
+    has_given_up: Callable[[StateT], bool] = lambda _state: False
     #: more arguments for SYSTEM_info in each watch, such as one that asks for a write
     watch_arguments: Arguments = field(default_factory=dict)
     #: Return whether a node serves some clients, also while a rule says that others are not served. It counts where

@@ -68,10 +68,17 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
             for node in _order_changing_nodes(cluster)
         ]
     stopped = [node.state["node"] for node in nodes if node.state["manual_stop"]]
+    expected = {node.host: {"absent": [*_list_absent(node), *stopped]} for node in nodes if stopped}
+    if not (is_all_at_once or _starts_services(cluster)):
+        # A new link works only when both its ends have it, so no turn can judge it.
+        for node in (node for node in nodes if node.validation["trial_s"] and node.validation["action"] == "reload"):
+            step = Step(Phase.WRITE, node.host, "reload", shorten_reasons(node.validation["reasons"]), subject="all")
+            settle_s = node.validation["trial_s"] + 2 * compute_patience_s(cluster)
+            steps.append(plan_watch(step, settle_s=settle_s, expected=expected.get(node.host, {})))
     return Plan(
         steps=steps,
         findings=findings,
-        expected={node.host: {"absent": [*_list_absent(node), *stopped]} for node in nodes if stopped},
+        expected=expected,
         new_hosts=[node.host for node in nodes if node.validation["is_new"]],
     )
 
@@ -214,7 +221,21 @@ def _plan_watch(
         validation["trial_s"],
         patience_s=compute_patience_s(cluster),
         restarts_service=is_moving,
+        settle_s=0 if _starts_services(cluster) else validation["trial_s"] + 2 * compute_patience_s(cluster),
         expected=expected,
+    )
+
+
+def _starts_services(cluster: HeartbeatCluster) -> bool:
+    """Return whether a daemon or a service starts. Nobody knows how long that takes."""
+    return any(
+        node.validation["action"] in ("restart", "start")
+        or node.validation["starting_services"]
+        or node.validation["restarted_services"]
+        or node.validation["moving_addresses"]
+        or node.validation["new_addresses"]
+        or node.state["problems"]
+        for node in cluster.nodes.values()
     )
 
 

@@ -77,12 +77,13 @@ def _plan_way_back(situation: Situation[Params, State]) -> WayBack:
 
 
 def _has_failed_group(state: State) -> bool:
-    return any(group["state"] == "failed" for group in state["status"]["groups"])
+    return state["running"] and any(group["state"] == "failed" for group in state["status"]["groups"])
 
 
 TRANSACTION: Transaction[Params, State, Values, Config, Validation] = Transaction(
     describe_scopes=_describe_scopes,
     plan_way_back=_plan_way_back,
     step_rules=("two-holders", "address-conflict", "cloud-address-not-routed"),
+    has_given_up=_has_failed_group,
     merge_details=vip_way_back.merge_details,
 )
