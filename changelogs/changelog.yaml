@@ -141,6 +141,15 @@ releases:
         ``iconv -f ISO-8859-1 -t UTF-8``. A BOM is dropped, and CRLF becomes LF. An
         XML file that declares another encoding now declares UTF-8, in which it is
         written. A file that changes by this causes one reload or restart.
+      - all systems - a failed change no longer stays in force. If a later role of
+        your play completes it, set ``ha_keep_failed_change`` to true. If your service
+        needs more than a few seconds to answer after a move, raise ``SYSTEM_settle_timeout``
+        by that time.
+      - all systems - a firewall change that admits fewer sources to the port of a
+        running service needs consent. Add ``-e ha_accept=shuts-out-clients`` for
+        that run.
+      - all systems - verify fails with ``unfinished-change`` after an interrupted
+        run. Run the playbook of the system again.
       - elasticsearch - **backups of earlier versions lack all data streams**, and
         all indices whose name begins with a dot. On version 7, they also lack closed
         indices. Run ``elasticsearch_backup`` now. ``elasticsearch_snapshot_indices``
@@ -158,6 +167,9 @@ releases:
         if it is open. To close it, set that variable to true, and run with ``-e ha_accept=split-during-change``.
         In a template of your own, use ``computed.security_enabled`` and ``computed.own_tls``,
         as that of the role does.
+      - elasticsearch - another HTTP port, fewer addresses, a switch of TLS for HTTP,
+        a certificate with fewer names, and a new password in ``elasticsearch_users``
+        need ``-e ha_accept=clients-must-change``.
       - elasticsearch - the next run removes ``/etc/apt/sources.list.d/steadfast-elasticsearch.sources``.
         Beside Elastic's own line, apt read no source at all. The role now has a private
         source. If Kibana or Filebeat came from that file, add Elastic's line.
@@ -200,6 +212,12 @@ releases:
         and ansible-core 2.22. They download that Python if the machine has none.
         Without access to the internet, install it first. The collection itself still
         runs on ansible-core 2.16 and newer.
+      - pacemaker - a change after which a resource fails is taken back, also if Pacemaker
+        could start that resource on another node. If a later role of your play completes
+        the change, set ``ha_keep_failed_change``. See ``docs/systems/pacemaker-take-back.md``.
+      - pacemaker - a new service or address starts before the resources that depend
+        on it get their constraints. So these are no longer restarted. Restart a service
+        yourself if it has to notice the new resource.
       - 'pacemaker - values that a fence agent does not understand are refused: seconds
         with a unit, ``y``, ``n``, ``t`` or ``f`` for a boolean, and a plug with a
         blank. Write ``10`` for ``10s``, ``true`` or ``false``, and the number or
@@ -219,6 +237,10 @@ releases:
       - pacemaker - verify fails with ``sbd-disk-lost`` if a node cannot read most
         disks of SBD. While sbd would reset a node for that, an uninstall refuses,
         and so does a run that stops Pacemaker. Bring the disks back, or see ``docs/systems/pacemaker-sbd.md``.
+      - redis_cluster - a change needs your consent if it takes a login, a right,
+        an address or a command from a connected client, or asks it for a certificate.
+        Change that client first, or add ``-e ha_accept=user-loses-rights`` or ``-e
+        ha_accept=clients-shut-out``, as the refusal says.
       - redis_cluster - after a crash, a master starts only when a replica has taken
         over. So a kill moves the master, until the failback a minute later. While
         a replica is frozen, its crashed master stays down. Run the playbook once
@@ -229,10 +251,15 @@ releases:
         A restore takes the newest one, and still finds a backup of 2.0.0 or 3.0.0.
       - redis_cluster - in AWX, a backup into the directory or the container of the
         job is refused, because AWX deletes both. Set ``ha_backup`` to a mounted volume.
+      - redis_cluster - the plan refuses a new ``min-replicas-to-write`` above ``redis_cluster_replicas``,
+        because each write would fail. Lower it, or accept ``writes-need-all-replicas``
+        if each shard has enough replicas.
       - tomcat - a new cluster encrypts its sessions with a generated key. A running
         cluster stays as it is, and its plan warns. To switch it, set ``tomcat_encryption_enabled``
         to true, and run once with ``-e ha_accept=replication-changes``; that ends
         all sessions. Set it to false to keep clear text.
+      - tomcat - other access rules for a site that serves need ``-e ha_accept=access-restricted``.
+        A port without a mounted page that ends needs ``service-ends``.
       - tomcat - the plan refuses to stop or drain a Tomcat of a cluster that still
         runs with the files of 2.0.0, because it cannot send the session values that
         were changed in place. First run ``steadfast.ha.tomcat`` with 3.0.0. To lose
@@ -251,6 +278,9 @@ releases:
         writes; it only warned. Run ``steadfast.ha.tomcat`` once after the upgrade.
         It restarts one Tomcat at a time, and keeps the sessions. Until then no Tomcat
         restarts itself, and each one that was out counts as out of date.
+      - tomcat, elasticsearch - in a first run, in a run on a cluster that serves
+        no client, and in ``tomcat_rotate``, a node that fails keeps its new files.
+        So does an Elasticsearch node that fails in an upgrade.
       bugfixes:
       - adopt - **values that were not in UTF-8 were garbled without a warning**,
         also passwords. XML is now read in the encoding that it declares, and such
@@ -292,6 +322,8 @@ releases:
       - keepalived - ``arp_check`` does not prevent a failover on a network that answers
         ARP for a dead master.
       - keepalived - ``arp_check`` hears the adverts of an instance with ``auth.type=AH``.
+      - keepalived - a check that fails only on the holder, and a wrong ``interface``,
+        no longer stay in force.
       - keepalived - verify fails if keepalived does not use an interface that was
         deleted and created again, as version 2.2.7 does not. A run restarts it.
       - keepalived, heartbeat and pacemaker - ``nginx -t`` runs in a private mount
@@ -304,8 +336,12 @@ releases:
         is no boolean for false, and ended maintenance mode.
       - pacemaker - ``pacemaker_maintenance``, ``pacemaker_cleanup`` and ``pacemaker_clear``
         failed if ``pacemaker_absent_members`` was no list.
+      - pacemaker - a new resource that could not start stopped the resources that
+        depend on it, and the former inventory did not bring them back.
       - pacemaker - an uninstall could fence a node whose resource did not stop. It
         now goes on only when fencing is off, and names that resource.
+      - pacemaker - if the nodes did not join after a change of ``corosync.conf``,
+        the cluster stayed in maintenance mode. The former file now returns.
       - pacemaker - values of ``pacemaker_environment`` and ``pacemaker_sbd_options``
         are quoted where they need it.
       - pacemaker - verify did not notice a missing standby in a cluster without fencing,
@@ -338,16 +374,31 @@ releases:
       - tomcat, checkup - an ``Include`` of Apache is also followed if its line is
         continued, or its path has a blank.
       major_changes:
+      - all systems - a run watches each step as a client, and takes a harmful change
+        back. The next run finishes or undoes an interrupted change. See ``docs/systems/take-back.md``.
+      - elasticsearch - a run writes a test document through each node after each
+        step. After a harm, all nodes that it has changed go back, and so do the declared
+        templates, repositories, policies and roles. See ``docs/systems/elasticsearch-changes.md``.
+      - redis_cluster - a setting that needs no restart goes to one shard first, and
+        each step is judged by a write. A change that does harm is taken back. See
+        ``docs/systems/redis-cluster-changes.md``.
       - tomcat - a Tomcat that lacks session writes after a cut or a pause restarts
         itself. It does so only if it has no write that a peer lacks, and if a peer
         serves. Only one restarts at a time, and at most five times in 15 minutes.
         See ``docs/systems/tomcat-sessions.md``.
+      - tomcat - a run asks for the pages through the balancers after each step. After
+        a harm, all Tomcats and balancers that it has changed go back, and not only
+        the one that has failed. See ``docs/systems/tomcat-changes.md``.
       minor_changes:
       - all roles - a run with nothing to do makes one module call less on each node.
       - all roles - each task that changes a node has a row in the plan. So some plans
         have more rows than before, for the same work.
       - all roles - the records on the nodes have a format number. A file of a newer
         version is refused, and no longer called damaged. See ``docs/stored-files.md``.
+      - all systems - a gate that protects against an outage only warns if no client
+        is served, or if the run returns to the last good state.
+      - elasticsearch - if a setting changes that acts only on the master, a changed
+        node becomes the master before the former one restarts.
       - elasticsearch - the plan also has rows for the removal of secrets, for declared
         objects that are written after a change, for the wait of a repeated drain,
         and for the end of an allocation limit before ``elasticsearch_restart``.
@@ -358,8 +409,15 @@ releases:
       - keepalived - the code of ``steadfast-run`` is now in ``steadfast-run.2.pyz``.
         A run removes ``steadfast-run.pyz`` when no check can still read it. That
         needs no reload.
+      - node - a timer on the node undoes a firewall rule for the SSH port, or a kernel
+        setting in ``net.*``, if it cuts Ansible off.
+      - pacemaker - a run refuses a new link whose address does not answer a ping
+        (``new-link-fails``), and waits for corosync before it starts Pacemaker.
+      - pacemaker - a run watches as long as a changed monitor, health check or timer
+        needs to fail. The plan prints that time, and marks what cannot be undone.
       - redis_cluster - a backup records the checksums of its snapshots, and a restore
         compares them first.
+      - tomcat - the balancer that holds a VIP gets its new files after the others.
       - tomcat - the plan also has rows for the update of workers on a balancer whose
         files stay, for the drain and the secrets of a Tomcat that leaves, and for
         the record of what health checks expect.
@@ -389,17 +447,39 @@ releases:
     - 4.0.0-elasticsearch.yml
     - 4.0.0-files.yml
     - 4.0.0-keepalived.yml
+    - 4.0.0-pacemaker-take-back.yml
     - 4.0.0-pacemaker.yml
+    - 4.0.0-redis-take-back.yml
+    - 4.0.0-take-back-tomcat-elasticsearch.yml
+    - 4.0.0-take-back.yml
     - 4.0.0-text.yml
     - 4.0.0-tomcat.yml
     - 4.0.0-variables.yml
     - 4.0.0.yml
     modules:
+    - description: Save the state of a node before a change, or restore it.
+      name: cluster_checkpoint
+      namespace: ''
+    - description: Decide whether a step has done harm.
+      name: cluster_judge
+      namespace: ''
+    - description: Compose the last message of a failed change.
+      name: cluster_report
+      namespace: ''
     - description: Check and convert the variables of a playbook that runs no role.
       name: cluster_variables
       namespace: ''
+    - description: Ask as a client, and read the node, for one round of a watch.
+      name: cluster_watch
+      namespace: ''
+    - description: Plan the way back of a failed change.
+      name: cluster_way_back
+      namespace: ''
     plugins:
       filter:
+      - description: Choose what a node does with its checkpoint after a failed change.
+        name: cluster_last_step
+        namespace: null
       - description: Quote a value for an environment file.
         name: environment_value
         namespace: null

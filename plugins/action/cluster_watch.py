@@ -61,7 +61,7 @@ class ActionModule(WatchAction):
             asked_at = time.time()
             left_s = (self._failing_since or asked_at) + self.limits.patience_s - asked_at
             answers = ask_endpoints(
-                self, endpoints, min(max(left_s, 1), TIMEOUT_S) if self._failing_since else TIMEOUT_S
+                self, endpoints, min(max(round(left_s), 1), TIMEOUT_S) if self._failing_since else TIMEOUT_S
             )
             if not any(answer["error"] for answer in answers):
                 self._failing_since = None

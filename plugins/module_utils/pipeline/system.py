@@ -28,7 +28,7 @@ from .operations.uninstall import plan_uninstall
 from .operations.verbs import Verb
 from .plan import Plan
 from .render.templates import Render, Template
-from .transaction.interface import Transaction, WayBack
+from .transaction.interface import Transaction
 from .types import (
     Arguments,
     Cluster,
@@ -64,6 +64,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     check_configs: Callable[[Cluster[ParamsT, StateT, ValuesT, ConfigT, ValidationT]], Sequence[str]]
     #: plan, once: decide the steps. Not called after an error, or after a finding that is always refused.
     plan_change: Callable[[Cluster[ParamsT, StateT, ValuesT, ConfigT, ValidationT]], Plan]
+    #: what a change saves, and how it is taken back
+    transaction: Transaction[ParamsT, StateT, ValuesT, ConfigT, ValidationT]
 
     #: for plan, verify, check-up and drills; with the shared ones
     rules: Sequence[Rule[Any, Any]]
@@ -97,10 +99,6 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     list_variables: Optional[Callable[[Facts[Any, Any]], Mapping[str, str]]] = None
     #: validate: return the packages that this run would install on a node. The package manager is asked for them.
     list_packages: Optional[Callable[[ParamsT, ConfigT, ValidationT], Sequence[PackageRequest]]] = None
-    #: what a change saves, and how it is taken back
-    transaction: Transaction[ParamsT, StateT, ValuesT, ConfigT, ValidationT] = field(
-        default_factory=lambda: Transaction(lambda _cluster, _plan: None, lambda _situation: WayBack())
-    )
     #: For systems with VIPs: return what this node offers there. Another node then asks it as a client would.
     list_offers: Optional[Callable[[StateT], Sequence[Offer]]] = None
     #: For systems without VIPs: return where this node waits for clients. Another node then asks it there.
