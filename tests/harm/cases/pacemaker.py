@@ -54,6 +54,16 @@ HARMFUL = [
         shows_on_standby=True,
         loses_power="web2",
     ),
+    HarmfulChange(
+        "blocked_port",
+        {"pacemaker_links": [{"number": 0, "mcastport": 5410}]},
+        # A ping still gets through.
+        prepare={"web3": "ip rule add ipproto udp dport 5410 blackhole"},
+        clean_up={"web3": "ip rule delete ipproto udp dport 5410 blackhole || true"},
+        word="corosync cannot reach web3",
+        shows_on_standby=True,
+        loses_power="web2",
+    ),
     HarmfulChange("vip_on_missing_device", {f"{WEB}/device": "eth7"}, word="web-vip"),
     HarmfulChange(
         "check_of_missing_page",
