@@ -6,11 +6,13 @@ from __future__ import annotations
 
 import shlex
 
+from ..module_utils.pipeline.rendered_files import mask_secrets
 from ..module_utils.pipeline.transaction.report import Ending, Failure, format_cause, format_report
 from ..plugin_utils.runtime.ansible_internals import get_command_option
 from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.steps.results import DIFFERENCE, JUDGE, PLAN, WATCH, PlanResult
 from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.steps.transaction import collect_secrets
 from ..plugin_utils.variables.resolve import to_builtin
 
 
@@ -26,6 +28,7 @@ class ActionModule(StepAction):
             message = str(self.task_vars["__cluster_first_reason"]) or f"STOPPED: {format_cause(failure)}"
         else:
             message = format_report(failure, self._describe_ending(), _format_command())
+        message = mask_secrets(message, collect_secrets(self))
         is_kept = failure["decision"] == "kept" and failure["is_harm"] and not self.is_own_playbook
         # any_errors_fatal ends the play for a host, also after a rescue.
         may_go_on = set(self.hosts) <= set(self.task_vars["ansible_play_batch"])

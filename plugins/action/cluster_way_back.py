@@ -22,7 +22,6 @@ from ..plugin_utils.runtime.locks import find_lost_lock
 from ..plugin_utils.runtime.output import print_section
 from ..plugin_utils.steps.results import (
     DIFFERENCE,
-    FILES,
     HEALTH,
     HOST,
     JUDGE,
@@ -32,7 +31,7 @@ from ..plugin_utils.steps.results import (
     hand_over_steps,
 )
 from ..plugin_utils.steps.step import StepAction
-from ..plugin_utils.steps.transaction import keeps_failed_change
+from ..plugin_utils.steps.transaction import collect_secrets, keeps_failed_change
 from ..plugin_utils.variables.resolve import to_builtin
 
 #: After a way back, a failover may have to end first.
@@ -54,10 +53,8 @@ class ActionModule(StepAction):
         }
         failure = self._describe_failure(differences)
         steps = self._plan_steps(differences, failure) if failure["decision"] == "back" else []
-        secrets = [
-            text for result in FILES.collect(self.task_vars, self.hosts).values() for text in result.get("secrets", ())
-        ]
-        mask = partial(mask_secrets, secrets=to_builtin(secrets))
+        mask = partial(mask_secrets, secrets=collect_secrets(self))
+        failure["headline"] = mask(failure["headline"])
         failure["reasons"] = list(map(mask, failure["reasons"]))
         failure["logs"] = {host: list(map(mask, log)) for host, log in failure["logs"].items()}
         if rows := list_rows(steps):

@@ -27,7 +27,7 @@ from ...module_utils.pipeline.transaction.report import KEEP_VARIABLE
 from ...module_utils.pipeline.types import AnyCluster, CommonParams
 from ..runtime.output import print_warning
 from ..variables.resolve import load_options, to_builtin
-from .results import HOST, PlanResult, TransactionData, hand_over_steps
+from .results import FILES, HOST, PlanResult, TransactionData, hand_over_steps
 from .step import StepAction
 
 #: A way back that has failed so often is not tried again. It would stand in the way of the repair.
@@ -50,6 +50,12 @@ def keeps_failed_change(action: StepAction) -> bool:
         raise ValidationError(
             ErrorMessage(f"{KEEP_VARIABLE}: {value!r} is neither true nor false", "wrong-type")
         ) from None
+
+
+def collect_secrets(action: StepAction) -> list[str]:
+    """Return what no message about a failed change may show."""
+    results = FILES.collect(action.task_vars, action.hosts).values()
+    return [str(secret) for result in results for secret in result.get("secrets", ())]
 
 
 def carry_over(last_plan: PlanResult) -> PlanResult:

@@ -74,6 +74,8 @@ def build_scene(name: str, rule: str, directory: Path) -> Scene:
     scene = EXAMPLES[name].build_sound(directory)
     for number, state in enumerate(scene.cluster.states.values()):
         state["machine"].update(machines.CHANGES[rule](number))
+    if rule == "unfinished-change":
+        return dataclasses.replace(scene, blind={"plan": "the run finishes the change, and says so itself"})
     return scene
 
 

@@ -132,6 +132,8 @@ def test_a_port_that_one_node_does_not_reach_is_not_watched() -> None:
 def test_a_cluster_is_down_only_if_nothing_is_served() -> None:
     assert observe(STATES, None, [DOWN])["is_down"]
     assert not observe(STATES, None, [NO_STANDBY])["is_down"]
+    assert not observe(STATES, None, [DOWN], has_holder=True)["is_down"]
+    assert observe(STATES, None, [replace(DOWN, rule="clients-not-served")], has_holder=True)["is_down"]
     assert not observe(STATES, Clients(answers={"n2": [answer(WEB)]}), [DOWN])["is_down"]
 
 

@@ -85,3 +85,14 @@ def test_a_task_that_fails_on_one_host_outside_of_a_turn_takes_all_back(tmp_path
     assert "TAKEN BACK: the change has failed" in run.output
     assert "the disk is full" in run.output.rpartition("TAKEN BACK")[2]
     assert (run.code, "c1n2 ping" in run.journal) == (2, False)
+
+
+def test_the_last_message_shows_no_secret(tmp_path: Path) -> None:
+    hosts = build_cluster("keepalived", tmp_path, changing="c1n2")
+    for host in hosts.values():
+        host.variables["keepalived_instances"][0]["auth"] = {"password": "s3cr3t-1"}
+    hosts["c1n2"].results["is_harmed"] = True
+    hosts["c1n2"].results["keepalived_step"]["validation"]["reasons"] = ["a check gets s3cr3t-1"]
+    run = run_plays(tmp_path, hosts, [{"hosts": "all", "roles": ["steadfast.ha.keepalived"]}])
+    assert "TAKEN BACK: the step 'c1n2: reload (a check gets ***)'" in run.output, run.output
+    assert "s3cr3t-1" not in run.output

@@ -156,7 +156,10 @@ def decide_plan(
     if cluster.validated and (plan is None or any(row.reason != IF_NEEDED for row in plan.rows)):
         running.findings = _drop_leaving(running.findings, planned_facts)
     health = fit_remedies(system, judge_health(running, acceptance), cluster.variables)
-    observation = observe(cluster.states, clients, health.errors, new_members)
+    has_holder = bool(system.list_offers) and any(
+        system.list_served(state) for state in cluster.states.values() if state["running"]
+    )
+    observation = observe(cluster.states, clients, health.errors, new_members, has_holder=has_holder)
     if any(map(system.transaction.is_serving, cluster.states.values())):
         observation["is_down"] = False
     gates += plan.findings if plan else ()

@@ -14,6 +14,9 @@ from ...host.client import Answer, Endpoint
 from ..planning.baseline import identify_finding
 from ..types import CommonState
 
+#: These say that the service behind a VIP does not work.
+_SERVICE_DOWN = ("clients-not-served", "check-fails-everywhere", "service-down", "resource-unhealthy")
+
 
 class Request(TypedDict):
     """What a node has asked as a client, and was served."""
@@ -43,16 +46,20 @@ def observe(
     clients: Optional[Clients],
     errors: Sequence[Finding],
     new_members: Sequence[str] = (),
+    *,
+    has_holder: bool = False,
 ) -> Observation:
-    """Return the observation. ``errors`` are those that verify would report."""
+    """Return the observation. ``errors`` are those that verify would report. ``has_holder``: whether a VIP is up."""
     requests = list(_list_served_requests(clients or Clients()))
     running = {host: state for host, state in states.items() if state["running"]}
+    # Another VIP may be down, while one without a port to ask serves.
+    has_outage = any(finding.rule in _SERVICE_DOWN if has_holder else finding.is_outage_now for finding in errors)
     return Observation(
         requests=requests,
         errors=[identify_finding(finding) for finding in errors],
         new_members=list(new_members),
         problems={host: list(state["problems"]) for host, state in running.items()},
-        is_down=not running or (not requests and any(finding.is_outage_now for finding in errors)),
+        is_down=not running or (not requests and has_outage),
     )
 
 
