@@ -266,6 +266,8 @@ def test_the_former_files_send_no_user_to_a_tomcat_that_still_has_the_change(
     local_apache.serve()
     apache = local_apache.balancer({"extra": "Redirect 503 /shop"})
     paths = save_files(apache, tmp_path, monkeypatch)
+    workers = Path(local_apache.layout["config_dir"], "steadfast/workers.properties")
+    written_at = workers.stat().st_mtime_ns
     assert apache.apply() == (True, "")
     with monkeypatch.context() as patch:
         # Apache has to know it from its first request on, and not only from the status worker.
@@ -273,6 +275,7 @@ def test_the_former_files_send_no_user_to_a_tomcat_that_still_has_the_change(
         assert take_back(local_apache, paths, ["app2"]) == ""
     local_apache.wait(lambda: local_apache.routes("/shop/") == {"app1"})
     assert drains.read_temporary_drains() == {"app2": "active"}
+    assert workers.stat().st_mtime_ns == written_at
     assert local_apache.balancer().files.list_differing_paths() == []
     assert take_back(local_apache, [], [], app1="disabled") == ""
     assert (local_apache.routes("/shop/"), drains.read_temporary_drains()) == ({"app2"}, {})

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import re
 from collections.abc import Iterator, Mapping
 
@@ -62,6 +63,7 @@ def _write_activations(layout: Layout, activations: Mapping[str, str]) -> Iterat
     if not former:
         yield
         return
+    times = os.stat(path)
     text = former
     for name, activation in activations.items():
         key = f"worker.{name}.activation"
@@ -71,6 +73,8 @@ def _write_activations(layout: Layout, activations: Mapping[str, str]) -> Iterat
         yield
     finally:
         write_path(path, former, 0o600)
+        # With a later date, verify would say that Apache has not read it.
+        os.utime(path, ns=(times.st_atime_ns, times.st_mtime_ns))
 
 
 def _activate(url: str, activations: Mapping[str, str]) -> None:
