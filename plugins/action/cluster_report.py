@@ -10,7 +10,7 @@ from ..module_utils.pipeline.rendered_files import mask_secrets
 from ..module_utils.pipeline.transaction.report import Ending, Failure, format_cause, format_report
 from ..plugin_utils.runtime.ansible_internals import get_command_option
 from ..plugin_utils.runtime.output import print_warning
-from ..plugin_utils.steps.results import DIFFERENCE, JUDGE, PLAN, WATCH, PlanResult
+from ..plugin_utils.steps.results import DIFFERENCE, JUDGE, PLAN, UNDONE, WATCH, PlanResult
 from ..plugin_utils.steps.step import StepAction
 from ..plugin_utils.steps.transaction import collect_secrets
 from ..plugin_utils.variables.resolve import to_builtin
@@ -22,8 +22,8 @@ class ActionModule(StepAction):
     def run_step(self) -> PlanResult:
         """Return a plan that has only its end: an ``error``, or an ``outcome`` if the play goes on."""
         failure: Failure = to_builtin(PLAN.get(self.task_vars)["failure"])
-        for host in self.hosts:
-            failure["stays"] += to_builtin(self.task_vars["hostvars"][host]["__cluster_undone"]).get("stays", [])
+        for result in UNDONE.collect(self.task_vars, self.hosts).values():
+            failure["stays"] += to_builtin(result.get("stays", []))
         if failure["decision"] in ("unharmed", "unchanged"):
             message = str(self.task_vars["__cluster_first_reason"]) or f"STOPPED: {format_cause(failure)}"
         else:

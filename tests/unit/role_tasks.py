@@ -123,11 +123,10 @@ def _list_chains(role: str, tasks: Sequence[Task], outer: Sequence[Task]) -> Ite
         if not file:
             yield chain
             yield from _list_chains(role, [*task.block, *task.rescue], chain)
+        elif role == "node" and file.endswith("/resume.yml"):
+            continue  # Only a system has a change to finish.
         elif not any(task is earlier for earlier in outer):
-            # An expression chooses among the files that it names.
-            for name in re.findall(r"'([^']+\.yml)'", file) or [file]:
-                if (ROLES / role / "tasks" / name).exists():
-                    yield from list_chains(role, name, chain)
+            yield from list_chains(role, file, chain)
 
 
 @cache

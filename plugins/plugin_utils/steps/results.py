@@ -357,5 +357,7 @@ CLIENT = Registered[ClientResult]("__cluster_client")
 WATCH = Registered[WatchResult]("__cluster_watch")
 JUDGE = Registered[JudgeResult]("__cluster_judge")
 DIFFERENCE = Registered[CheckpointResult]("__cluster_difference")
+#: a task of a way back. In ``stays`` it may name what it has left.
+UNDONE = Registered[Variables]("__cluster_undone")
 HEALTH = Registered[HealthResult]("__cluster_health")
 END = Registered[EndResult]("__cluster_result")

@@ -47,7 +47,7 @@
           when: "'node_reopen' in __cluster_steps"
 
         - name: Take the daemons back
-          ansible.builtin.include_tasks: way_back.yml
+          ansible.builtin.include_tasks: "{{ role_path }}/tasks/way_back.yml"
 
         - name: Restore the settings of the machine
           steadfast.ha.cluster_checkpoint:

@@ -13,7 +13,7 @@
   any_errors_fatal: false
   block:
     - name: Carry out the plan, and watch each step
-      ansible.builtin.include_tasks: carry_out.yml
+      ansible.builtin.include_tasks: "{{ role_path }}/tasks/carry_out.yml"
       vars:
         __cluster_is_watched: true
 

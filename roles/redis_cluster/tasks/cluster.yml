@@ -8,10 +8,15 @@
   vars:
     cluster_is_main: true
 
-# A first run has nothing to go back to.
-- name: Run carry_out.yml, and take the change back if it does harm
-  ansible.builtin.include_tasks: "{{ '../../cluster/tasks/transaction.yml' if __cluster_plan.is_watched else 'carry_out.yml' }}"
-  when: __cluster_plan.installs or __cluster_plan.prepares or __cluster_plan.changes or __cluster_plan.checks
+- name: Carry out the plan, if there is nothing to go back to, as in a first run
+  ansible.builtin.include_tasks: carry_out.yml
+  when:
+    - not __cluster_plan.is_watched
+    - __cluster_plan.installs or __cluster_plan.prepares or __cluster_plan.changes or __cluster_plan.checks
+
+- name: Carry out the plan in the same way, and take the change back if it does harm
+  ansible.builtin.include_tasks: ../../cluster/tasks/transaction.yml
+  when: __cluster_plan.is_watched
 
 - name: End the work on this cluster
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/end.yml"

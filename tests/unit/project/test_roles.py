@@ -308,8 +308,8 @@ def test_no_task_file_of_the_user_can_replace_one_of_ours() -> None:
     for role in role_docs.list_roles():
         texts = {path: path.read_text(encoding="utf-8") for path in role.glob("tasks/**/*.yml")}
         names = re.findall(f"(?:import_tasks|include_tasks|cluster_\\w*file){relative}", "".join(texts.values()))
-        # The role cluster includes these two of each system.
-        for name in {*names, "check_cluster.yml", "operate.yml"}:
+        # The role cluster includes these of each system.
+        for name in {*names, "check_cluster.yml", "operate.yml", "way_back.yml"}:
             inner = re.findall(f"import_tasks{relative}", texts.get(role / "tasks" / name, ""))
             errors += [f"{role.name}/tasks/{name}: import {{{{ role_path }}}}/tasks/{file}" for file in inner]
     assert errors == []

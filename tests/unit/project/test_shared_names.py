@@ -40,6 +40,7 @@ SHARED_DIRECTORIES = {
 }
 #: file -> its words in the table of SECURITY.md
 LISTENERS = {
+    "host/echo.py": "ICMP",
     "daemon/cli/metrics_http.py": "hbctl metrics --listen",
     "daemon/control/fifo.py": "/var/lib/heartbeat/fifo",
     "daemon/control/public.py": "/run/heartbeat/status.sock",

@@ -34,7 +34,9 @@ def test_the_main_task_files_are_alike(system: str) -> None:
     # Elasticsearch tests its files by a start, which the step validate must not make.
     own_lines += r"|^ *ansible.builtin.include_tasks: test_first.yml\n.*\n\n"
     tasks, heartbeat_tasks = (
-        re.sub(own_lines, "", read_tasks(name, "cluster.yml")).partition("tasks/plan.yml")[2].split()
+        re.sub(own_lines, "", read_tasks(name, "cluster.yml") + read_tasks(name, "carry_out.yml"))
+        .partition("tasks/plan.yml")[2]
+        .split()
         for name in (system, "heartbeat")
     )
     assert "change.yml" in tasks
