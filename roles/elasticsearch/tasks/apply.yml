@@ -55,7 +55,7 @@
       ansible.builtin.fail:
         msg: >-
           {{ inventory_hostname }} did not come up: {{ ansible_failed_result.msg | default('a module has crashed') }}.
-          {%- if __elasticsearch_allocation.is_done is not defined %}
+          {% if __elasticsearch_allocation.is_done is not defined %}
           Shard allocation may still be limited, so that lost replicas are not replaced:
           {{ __elasticsearch_allocation.msg | default('a module has crashed') }}. Run the playbook again to allow it.
-          {%- endif %}
+          {% endif %}

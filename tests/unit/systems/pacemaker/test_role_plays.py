@@ -28,7 +28,7 @@ CALLS = (
     f"pacemaker_step {DEFAULT_LAYOUT} stop",
     "pacemaker_step KEY",
     "systemd_service True False pacemaker.service started",
-    "__pacemaker_joined",
+    "__watched",
     "pacemaker_node end_run_maintenance",
 )
 
@@ -37,7 +37,7 @@ def make_results(cluster: Simulator, steps: Sequence[Step]) -> dict[str, Any]:
     """Return the results that plan.yml registers. All hosts get the config of the first."""
     nodes = cluster.check().nodes
     config = nodes["db1"].config
-    parts = dict.fromkeys(("installs", "prepares", "checks"), False)
+    parts = dict.fromkeys(("installs", "prepares", "checks", "is_watched", "watches"), False)
     return {
         "__cluster_files": {"config": {**config, "values": {**config["values"], "authkey": "KEY"}}},
         "__cluster_plan": {**parts, **describe_steps(steps, nodes), "changes": True, "baseline": HEALTHY},
@@ -51,6 +51,9 @@ def make_sandbox(directory: Path) -> PlaySandbox:
         for file in ROOT.glob(f"roles/{role}/[tv]a*/*.yml"):
             text = file.read_text().replace("steadfast.ha.cluster_wait", "steadfast.ha.cluster_state")
             sandbox.write(text, str(file.relative_to(ROOT)))
+    watch = {"steadfast.ha.cluster_state": {}, "register": "__watched", "failed_when": "__watched.msg is defined"}
+    watch = {"name": "Watch", **watch, "when": "cluster_watched == 'watch_join'"}
+    sandbox.write(yaml.safe_dump([watch], sort_keys=False), "roles/cluster/tasks/watch.yml")
     # The tests bring the plan.
     for name in ("plan", "end"):
         sandbox.write("[]", f"roles/cluster/tasks/{name}.yml")
