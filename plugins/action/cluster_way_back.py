@@ -82,7 +82,9 @@ class ActionModule(StepAction):
         is_complete = health.get("verdict") == "unhealthy"
         is_step_harm = judged.get("verdict") == "harm" and not judged["is_afterthought"]
         if is_step_harm:
-            headline = f"the step '{judged['step']}' did harm." if judged["step"] else "the change did harm."
+            step = f"the step '{judged['step']}'" if judged["step"] else "the change"
+            has_lost_node = not set(self._plan["hosts"]) <= set(self.hosts)
+            headline = f"a node was lost during {step}." if has_lost_node else f"{step} did harm."
             reasons = to_builtin(judged["reasons"])
         elif health.get("harms"):
             headline, reasons = "the last check has found harm.", to_builtin(health["harms"])

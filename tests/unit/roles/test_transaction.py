@@ -71,6 +71,7 @@ def test_the_way_back_goes_on_without_a_node_that_is_lost_during_the_watch(tmp_p
     run = run_change(tmp_path, c1n1={"unreachable_after": "c1n2 node_files"})
     assert list_checkpoint_steps(run, "c1n2")[:3] == ["save", "compare", "restore"], run.output
     assert run.code
+    assert "a node was lost during the step" in run.output
     assert "c1n1 no longer answers Ansible" in run.output
 
 
