@@ -67,7 +67,7 @@ WRONG_VALUES: WrongValues = {
     f"{WEB}/name": ["www"],
     f"{WEB}/virtual_router_id": [15, 510],
     f"{WEB}/addresses/0": [f"{VIP}/32", f"{VIP}/8", "{{ lab_networks.service.router }}/24", SECOND_VIP, ABSENT],
-    f"{WEB}/addresses/1": ["2001:db8::10/64"],
+    f"{WEB}/addresses/1": ["2001:db8:1::10/64"],
     f"{WEB}/interface": ["eth1", "eth2", "lo"],
     f"{WEB}/mode": ["multicast"],
     f"{WEB}/advert_interval": [0.1, 10],

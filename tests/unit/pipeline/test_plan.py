@@ -46,8 +46,8 @@ def test_a_host_gets_the_united_arguments_of_its_steps_and_a_turn_only_its_own()
     assert describe_steps(steps, "ab") == {
         "steps": {"a": {"load": {"ports": [1, 2], "actions": {"1": "start", "2": "reload"}}}, "b": {}},
         "turns": [
-            {"name": "a", "steps": {"a": {"load": {"ports": [3]}}, "b": {"wait": {}}}},
-            {"name": "a", "steps": {"a": {"wait": {}}}},
+            {"name": "a", "is_watched": False, "steps": {"a": {"load": {"ports": [3]}}, "b": {"wait": {}}}},
+            {"name": "a", "is_watched": False, "steps": {"a": {"wait": {}}}},
         ],
         "phases": ["load", "wait"],
     }

@@ -19,6 +19,7 @@ from module_utils.pipeline.plan import Plan, Step
 from module_utils.pipeline.planning.assessment import Decision
 from module_utils.pipeline.planning.policy import judge_health, judge_plan, list_notes, list_warnings
 from module_utils.pipeline.refusal import RefusalError, Verdict, format_refusal
+from module_utils.pipeline.transaction.observation import observe
 from module_utils.pipeline.variables.acceptance import (
     check_names,
     parse_names,
@@ -132,7 +133,7 @@ def test_a_plan_warns_of_a_gap_only_if_it_concerns_the_change_or_the_clients(is_
     planned = Results(not_checked=[NotChecked("new file"), NotChecked("usual", is_usual=True)])
     running = Results(not_checked=[NotChecked("runtime"), NotChecked("clients", hides_service=True)])
     plan = Plan(steps=[Step(SharedPhase.LOAD, "n1", "reload", "a change")] * is_changing)
-    decision = Decision(plan, judge_plan(planned, running, [], Acceptance()), Verdict())
+    decision = Decision(plan, judge_plan(planned, running, [], Acceptance()), Verdict(), observe({}, None, []))
     assert decision.list_warnings() == ["not checked: new file"] * is_changing + ["not checked: clients"]
 
 
