@@ -8,7 +8,7 @@ import pytest
 from module_run import run_module
 
 REDIS_STEPS = ("apply", "restart", "retire", "snapshot", "copy_data", "take_over", "switch_tls")
-ELASTICSEARCH_STEPS = ("stage", "test", "stop", "install", "finish", "leave")
+ELASTICSEARCH_STEPS = ("stage", "test", "stop", "install", "finish", "leave", "restore_node", "restore_objects")
 
 
 @pytest.mark.parametrize(
