@@ -75,12 +75,16 @@ class Trial:
         """Raise AssertionError unless the former inventory is in force, and no saved state is left."""
         self.demand_no_saved_state()
         self.example.write_inventory(self.change.former)
-        deadline = time.monotonic() + verify_within_s
+        self.demand_health(verify_within_s)
+        again = self.go_back()
+        again.demand(not again.code and not has_changed(again.output), "the former inventory gives changed=0")
+
+    def demand_health(self, within_s: float = 0) -> None:
+        """Raise AssertionError unless verify passes with the inventory of the last run."""
+        deadline = time.monotonic() + within_s
         while (verify := self._run("verify", "_verify")).code and time.monotonic() < deadline:
             time.sleep(15)
         verify.demand(not verify.code, "verify passes")
-        again = self.go_back()
-        again.demand(not again.code and not has_changed(again.output), "the former inventory gives changed=0")
 
     def demand_no_saved_state(self) -> None:
         """Raise AssertionError if a node still has a saved state."""
@@ -143,14 +147,16 @@ class Trial:
         path = self._choose_file(title)
         options = [] if suffix else self.change.options
         names: list[str] = []
+        began = time.monotonic()
         with (
             path.open("w", encoding="utf-8", buffering=1) as file,
             self.example.start_playbook(f"steadfast.ha.{self.example.system}{suffix}", *options) as process,
         ):
             try:
                 for line in process.stdout or ():
-                    file.write(line)
-                    if name := read_task_name(line):
+                    name = read_task_name(line)
+                    file.write(f"TASK [{name}] {time.monotonic() - began:.1f} s\n" if name else line)
+                    if name:
                         if after and names[-1:] == [after.name] and names.count(after.name) == after.count:
                             act(process.pid)
                         names.append(name)

@@ -43,9 +43,11 @@ def list_tasks_of_whole_run(trial: Trial) -> list[Task]:
     return list_tasks(record.read_text(encoding="utf-8"))
 
 
-def go_back_under_watch(trial: Trial) -> None:
-    with watch_service(trial.example, "The former inventory", find_outage_limit_ms(trial.example.system)):
-        trial.go_back().demand_outcome(Outcome.HARMLESS)
+def undo_harmless_change(trial: Trial) -> None:
+    """A green run has to leave a healthy cluster, and its reverse has to be green, too."""
+    trial.demand_no_saved_state()
+    trial.demand_health()
+    trial.go_back().demand_outcome(Outcome.HARMLESS)
 
 
 @pytest.mark.changes("HARMFUL")
@@ -109,11 +111,11 @@ def test_search_for_a_wrong_value_that_does_lasting_harm(trial: Trial, change: C
             run = trial.apply()
             print(f"It is {run.outcome.value}. See {run.path}")
             run.demand_outcome(Outcome.REFUSED, Outcome.HARMLESS, Outcome.TAKEN_BACK)
-        trial.demand_no_saved_state()
-        if has_changed(run.output):
-            if run.outcome is Outcome.HARMLESS:
-                go_back_under_watch(trial)
+            if run.outcome is Outcome.HARMLESS and has_changed(run.output):
+                undo_harmless_change(trial)
+        if run.outcome is Outcome.TAKEN_BACK:
             trial.demand_former_state()
+        trial.demand_no_saved_state()
     search.add_outcome(trial.example.system, change, run.outcome)
 
 
@@ -122,13 +124,14 @@ def test_a_right_change_stays_under_load(trial: Trial) -> None:
     example = trial.example
     with trial.hold():
         program, settings = choose_client(example)
-        with run_client(example, program, {**settings, "keys": REDIS_KEYS}) as load:
-            with watch_service(example, "The change", find_outage_limit_ms(example.system)):
-                run = trial.apply()
-                run.demand_outcome(Outcome.HARMLESS)
-                run.demand(has_changed(run.output), "a change")
-            trial.demand_no_saved_state()
-            go_back_under_watch(trial)
+        with (
+            run_client(example, program, {**settings, "keys": REDIS_KEYS}) as load,
+            watch_service(example, "The change and its reverse", find_outage_limit_ms(example.system)),
+        ):
+            run = trial.apply()
+            run.demand_outcome(Outcome.HARMLESS)
+            run.demand(has_changed(run.output), "a change")
+            undo_harmless_change(trial)
         print(f"The load: {load}")
         assert load["answers"]
         assert not load["lost"]

@@ -5,17 +5,13 @@
 from __future__ import annotations
 
 from tests.harm.model import ABSENT, Change, HarmfulChange, WrongValues
+from tests.harm.services import RESTORE_NGINX, SLOW_DOWN_NGINX
 
 GROUP = "heartbeat_vip_groups/0"
 CHECK = f"{GROUP}/health_checks/0"
 VIP = "{{ lab_networks.service.vips[0] }}"
 SECOND_VIP = "{{ lab_networks.service.vips[1] }}/24"
 QUICK = {"interval": 1, "timeout": 0.5, "fall": 2, "start_period": 2}
-#: nginx counts as started, and listens only after 9 s, as a Java application does.
-SLOW = "/etc/systemd/system/nginx.service.d"
-SLOW_START = (
-    r'[Service]\nType=simple\nPIDFile=\nExecStart=\nExecStart=/bin/sh -c "sleep 9; exec nginx -g \\"daemon off;\\""\n'
-)
 
 
 def install_unit(text: str) -> dict[str, str]:
@@ -75,8 +71,8 @@ RIGHT = [
     Change(
         "restart_with_a_slow_service",
         {"heartbeat_unit_extra": "[Service]\nLimitNOFILE=2048"},
-        prepare={"heartbeat": f"mkdir -p {SLOW}; printf '{SLOW_START}' > {SLOW}/slow.conf; systemctl daemon-reload"},
-        clean_up={"heartbeat": f"rm -r {SLOW}; systemctl daemon-reload"},
+        prepare={"heartbeat": SLOW_DOWN_NGINX},
+        clean_up={"heartbeat": RESTORE_NGINX},
     ),
     Change("one_link_less", {"heartbeat_links/1": ABSENT}),
     Change("metrics", {"heartbeat_metrics_textfile_directory": "/var/lib/metrics"}),

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from tests.harm.model import ABSENT, Change, HarmfulChange, WrongValues
+from tests.harm.services import RESTORE_NGINX, SLOW_DOWN_NGINX
 
 WEB = "keepalived_instances/0"
 CHECK = f"{WEB}/health_checks/0"
@@ -56,6 +57,18 @@ RIGHT = [
     Change("prefer_the_standby", {f"{WEB}/preferred": "web2", f"{WEB}/preempt": True}),
     Change("slower_adverts", {f"{WEB}/advert_interval": 2}),
     Change("restart_for_the_unit", {"keepalived_unit_extra": "[Service]\nLimitNOFILE=4096"}),
+    Change(
+        "restart_with_a_slow_service",
+        {"keepalived_unit_extra": "[Service]\nLimitNOFILE=2048"},
+        former={
+            f"{WEB}/health_checks": [],
+            f"{WEB}/notify": {"master": "/usr/bin/systemctl --no-block restart nginx"},
+            "keepalived_script_user": "root",
+            "ha_client_ports": [80],
+        },
+        prepare={"keepalived": SLOW_DOWN_NGINX},
+        clean_up={"keepalived": RESTORE_NGINX},
+    ),
     Change("more_arp", {f"{WEB}/garp": {"master_refresh": 30}}),
     Change("kernel_setting", {"node_sysctl": {"net.ipv4.tcp_keepalive_time": 600}}),
     Change(

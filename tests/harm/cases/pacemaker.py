@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from tests.harm.model import Change, HarmfulChange, WrongValues
+from tests.harm.services import RESTORE_NGINX, SLOW_DOWN_NGINX
 
 WEB = "pacemaker_web_servers/0"
 CHECK = f"{WEB}/health_checks/0"
@@ -84,7 +85,12 @@ RIGHT = [
     Change("second_vip", {"pacemaker_resources": [SECOND_VIP]}),
     Change("faster_check", {f"{CHECK}/interval": 1, f"{CHECK}/start_period": 5}),
     Change("preferred_node", {"pacemaker_locations": [{"resource": "web", "node": "web3", "score": "INFINITY"}]}),
-    Change("vip_on_named_device", {f"{WEB}/device": "eth0"}),
+    Change(
+        "vip_on_named_device_with_a_slow_service",
+        {f"{WEB}/device": "eth0"},
+        prepare={"pacemaker": SLOW_DOWN_NGINX},
+        clean_up={"pacemaker": RESTORE_NGINX},
+    ),
     Change("longer_start_timeout", {f"{WEB}/start_timeout": "120s"}),
     Change("fence_delay", {f"{POWER}/parameters/pcmk_delay_max": "1s"}),
     Change("longer_token", {"pacemaker_totem/token": 4000}),
