@@ -169,7 +169,7 @@ releases:
         as that of the role does.
       - elasticsearch - another HTTP port, fewer addresses, a switch of TLS for HTTP,
         a certificate with fewer names, and a new password in ``elasticsearch_users``
-        need ``-e ha_accept=clients-must-change``.
+        need ``-e ha_accept=shuts-out-clients``.
       - elasticsearch - the next run removes ``/etc/apt/sources.list.d/steadfast-elasticsearch.sources``.
         Beside Elastic's own line, apt read no source at all. The role now has a private
         source. If Kibana or Filebeat came from that file, add Elastic's line.
@@ -240,7 +240,7 @@ releases:
       - redis_cluster - a change needs your consent if it takes a login, a right,
         an address or a command from a connected client, or asks it for a certificate.
         Change that client first, or add ``-e ha_accept=user-loses-rights`` or ``-e
-        ha_accept=clients-shut-out``, as the refusal says.
+        ha_accept=shuts-out-clients``, as the refusal says.
       - redis_cluster - after a crash, a master starts only when a replica has taken
         over. So a kill moves the master, until the failback a minute later. While
         a replica is frozen, its crashed master stays down. Run the playbook once
@@ -258,7 +258,7 @@ releases:
         cluster stays as it is, and its plan warns. To switch it, set ``tomcat_encryption_enabled``
         to true, and run once with ``-e ha_accept=replication-changes``; that ends
         all sessions. Set it to false to keep clear text.
-      - tomcat - other access rules for a site that serves need ``-e ha_accept=access-restricted``.
+      - tomcat - other access rules for a site that serves need ``-e ha_accept=shuts-out-clients``.
         A port without a mounted page that ends needs ``service-ends``.
       - tomcat - the plan refuses to stop or drain a Tomcat of a cluster that still
         runs with the files of 2.0.0, because it cannot send the session values that

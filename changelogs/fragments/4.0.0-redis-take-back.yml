@@ -9,7 +9,7 @@ major_changes:
 breaking_changes:
   - >-
     redis_cluster - a change needs your consent if it takes a login, a right, an address or a command from a connected client, or asks it for a certificate.
-    Change that client first, or add ``-e ha_accept=user-loses-rights`` or ``-e ha_accept=clients-shut-out``, as the refusal says.
+    Change that client first, or add ``-e ha_accept=user-loses-rights`` or ``-e ha_accept=shuts-out-clients``, as the refusal says.
   - >-
     redis_cluster - the plan refuses a new ``min-replicas-to-write`` above ``redis_cluster_replicas``, because each write would fail. Lower it, or accept
     ``writes-need-all-replicas`` if each shard has enough replicas.

@@ -11,10 +11,10 @@ major_changes:
     templates, repositories, policies and roles. See ``docs/systems/elasticsearch-changes.md``.
 breaking_changes:
   - >-
-    tomcat - other access rules for a site that serves need ``-e ha_accept=access-restricted``. A port without a mounted page that ends needs ``service-ends``.
+    tomcat - other access rules for a site that serves need ``-e ha_accept=shuts-out-clients``. A port without a mounted page that ends needs ``service-ends``.
   - >-
     elasticsearch - another HTTP port, fewer addresses, a switch of TLS for HTTP, a certificate with fewer names, and a new password in ``elasticsearch_users``
-    need ``-e ha_accept=clients-must-change``.
+    need ``-e ha_accept=shuts-out-clients``.
   - >-
     tomcat, elasticsearch - in a first run, in a run on a cluster that serves no client, and in ``tomcat_rotate``, a node that fails keeps its new files.
     So does an Elasticsearch node that fails in an upgrade.

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 from ..catalogue.rule import Gate
+from ..pipeline.endings import SHUTS_OUT_CLIENTS
 
 REMOVES_DISK = Gate("removes-disk", "A disk name or an iSCSI session would go", "What uses the disk loses it")
 REMOVES_NETWORK = Gate("removes-network", "A network would be removed", "What uses its addresses loses them")
@@ -39,11 +40,6 @@ TRAFFIC_BLOCKED = Gate(
     "A test says that a firewall blocks members or clients",
     "Unless the test is wrong, the cluster splits, or serves no client",
     "new",
-)
-SHUTS_OUT_CLIENTS = Gate(
-    "shuts-out-clients",
-    "The firewall would admit fewer clients to a port with a service",
-    "Clients from the other sources are no longer served",
 )
 NO_CLIENT_SOURCES = Gate("no-client-sources", "The firewall lets no client in", "Clients are not served", "never")
 

@@ -9,10 +9,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Optional
 
 from ..catalogue.finding import Finding
+from ..pipeline.endings import SHUTS_OUT_CLIENTS
 from ..pipeline.errors import shorten_reasons
 from . import layout
 from .change import Change
-from .gates import SHUTS_OUT_CLIENTS
 from .prerequisites import openings
 from .state_types import Guard, OpeningsFile, ResolvedOpening
 from .stored import parse_openings

@@ -18,7 +18,13 @@ MEMBER_OF_OTHER_CLUSTER = Gate(
     "The nodes know a member that the inventory has in another cluster",
     "The nodes forget that host, and it is not touched. If it still runs their configuration, both sides serve",
 )
-GATES = (SERVICE_ENDS, MEMBER_OF_OTHER_CLUSTER)
+SHUTS_OUT_CLIENTS = Gate(
+    "shuts-out-clients",
+    "Clients would lose their address, port, login or rights",
+    "Clients that stay as they are get no answer, or are refused",
+    is_for_availability=True,
+)
+GATES = (SERVICE_ENDS, SHUTS_OUT_CLIENTS, MEMBER_OF_OTHER_CLUSTER)
 
 
 def refuse_endings(source: str, names: Iterable[str]) -> list[Finding]:

@@ -13,9 +13,8 @@ from ansible.module_utils.parsing.convert_bool import boolean
 
 from ...module_utils.checkpoint.types import Change, Difference, Scope
 from ...module_utils.node import way_back
-from ...module_utils.node.gates import SHUTS_OUT_CLIENTS
 from ...module_utils.node.types import NodeCluster
-from ...module_utils.pipeline.endings import SERVICE_ENDS
+from ...module_utils.pipeline.endings import SERVICE_ENDS, SHUTS_OUT_CLIENTS
 from ...module_utils.pipeline.errors import ErrorMessage, ValidationError
 from ...module_utils.pipeline.phases import SharedPhase, Watch
 from ...module_utils.pipeline.plan import Plan, Step, list_rows
@@ -77,9 +76,11 @@ def list_watches(steps: Sequence[Step]) -> list[Watch]:
 
 def _list_ending(decision: Decision) -> list[str]:
     """Return ``Plan.ending``, with what the operator has agreed to."""
-    forms = {SERVICE_ENDS.name: "{}", SHUTS_OUT_CLIENTS.name: ":{}"}
-    agreed = [forms[entry.rule].format(entry.subject) for entry in decision.verdict.accepted if entry.rule in forms]
-    return [*decision.plan.ending, *agreed]
+    accepted = decision.verdict.accepted
+    services = [entry.subject for entry in accepted if entry.rule == SERVICE_ENDS.name]
+    # The firewall names a port, which the nodes may then no longer reach either.
+    subjects = [entry.subject for entry in accepted if entry.rule == SHUTS_OUT_CLIENTS.name]
+    return [*decision.plan.ending, *services, *(f":{subject}" for subject in subjects if subject.isdigit())]
 
 
 class TransactionPlan:

@@ -163,8 +163,11 @@ def decide_plan(
     if any(map(system.transaction.is_serving, cluster.states.values())):
         observation["is_down"] = False
     gates += plan.findings if plan else ()
-    if plan and not cluster.request.verb and (observation["is_down"] or is_return(plan)):
+    if plan and not cluster.request.verb and is_return(plan):
         gates = _lift_availability_gates(system, gates)
+    elif plan and not cluster.request.verb and observation["is_down"]:
+        # The firewall also protects services that are not those of this cluster.
+        gates = _lift_availability_gates(system, gates, kept=findings)
     verdict = judge_plan(planned, running, gates, acceptance)
     verdict = fit_remedies(system, verdict, cluster.variables)
     if plan is None or messages or verdict.errors:
@@ -173,10 +176,15 @@ def decide_plan(
     return Decision(plan, verdict, health, observation, new_hosts, warnings)
 
 
-def _lift_availability_gates(system: AnySystem, findings: Sequence[Finding]) -> list[Finding]:
+def _lift_availability_gates(
+    system: AnySystem, findings: Sequence[Finding], kept: Sequence[Finding] = ()
+) -> list[Finding]:
     """They would refuse the repair."""
     names = {gate.name for gate in system.gates if gate.is_for_availability}
-    return [replace(finding, refusal="never") if finding.rule in names else finding for finding in findings]
+    return [
+        replace(finding, refusal="never") if finding.rule in names and finding not in kept else finding
+        for finding in findings
+    ]
 
 
 def _drop_leaving(findings: Sequence[Finding], planned: AnyFacts) -> list[Finding]:

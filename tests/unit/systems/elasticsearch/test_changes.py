@@ -209,5 +209,5 @@ def test_the_firewall_does_not_close_a_port_that_still_serves() -> None:
     changes = {"node_manage_firewall": True, "http_port": 9201}
     assert "the firewall would close port 9200" in describe_change(changes)
     opening = {"name": "all", "protocol": "tcp", "port": ["9200-9300"], "from": HOSTS}
-    agreed = {**changes, "firewall_openings": [opening], "accept": "clients-must-change"}
+    agreed = {**changes, "firewall_openings": [opening], "accept": "shuts-out-clients"}
     assert describe_change(agreed) == "port 9200 ends, use 9201"

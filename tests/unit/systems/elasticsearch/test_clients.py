@@ -17,7 +17,7 @@ from module_utils.systems.elasticsearch.rules.shards import select_placements
 
 def describe_effect(before: dict[str, Any], after: dict[str, Any]) -> str:
     """Return what clients notice at es2, which is not the master."""
-    cluster = FakeCluster(**{"accept": "clients-must-change", **before, **after})
+    cluster = FakeCluster(**{"accept": "shuts-out-clients", **before, **after})
     for host, node in (
         FakeCluster(
             **before,
@@ -97,7 +97,7 @@ def test_two_data_nodes_on_one_machine_share_no_shard_by_default() -> None:
     name = "cluster.routing.allocation.same_shard.host"
     assert name not in FakeCluster().render_settings()
     for config, count in (({}, 0), ({name: True}, 0), ({name: False}, 1)):
-        cluster = FakeCluster(config=config, accept="clients-must-change")
+        cluster = FakeCluster(config=config, accept="shuts-out-clients")
         cluster.variables["es2"].update(address="10.0.0.1", transport_port=9301, http_port=9201)
         cluster.update_states("es2", interfaces=cluster.states["es1"]["interfaces"], members=["es2"]).check()
         assert cluster.list_warnings().count("one machine can have all copies") == count

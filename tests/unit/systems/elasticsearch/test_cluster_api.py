@@ -50,11 +50,39 @@ def server() -> Iterator[FakeServer]:
 
 def test_a_user_is_changed_only_where_it_differs(server: FakeServer) -> None:
     user = {"password": "one", "roles": ["a"]}
-    steps = {"create": user, "roles": {**user, "roles": []}, "password": {"password": "two"}, "remove": {}}
+    steps = {
+        "create": user,
+        "roles": {**user, "roles": ["a", "b"]},
+        "fewer rights, roles": {**user, "roles": []},
+        "password": {"password": "two"},
+        "remove": {},
+    }
     for key, body in steps.items():
         rows = list_objects({"users": {"shop": body}})
         differences = [objects.apply_objects(server.client, rows, is_check) for is_check in (True, False, False)]
         assert differences == [[f"user shop ({key})"]] * 2 + [[]]
+
+
+READS = {"names": ["orders-*"], "privileges": ["read"]}
+
+
+@pytest.mark.parametrize(
+    ("role", "has_fewer_rights"),
+    [
+        ({"indices": [{**READS, "privileges": ["read", "write"]}]}, False),
+        ({"indices": [{"names": ["*"], "privileges": ["all"]}]}, False),
+        ({"indices": [READS], "cluster": ["monitor"]}, False),
+        ({"indices": [{**READS, "names": ["order-*"]}]}, True),
+        ({"indices": [{**READS, "query": {"term": {"shop": 1}}}]}, True),
+        ({"cluster": ["all"]}, True),
+    ],
+)
+def test_a_role_that_loses_a_right_is_told_from_one_that_gains_some(
+    server: FakeServer, role: Any, has_fewer_rights: bool
+) -> None:
+    server.responses["/_security/role/reader"] = {"reader": {"indices": [READS]}}
+    (phrase,) = objects.apply_objects(server.client, list_objects({"security_roles": {"reader": role}}), True)
+    assert phrase.startswith("security role reader (fewer rights, ") == has_fewer_rights
 
 
 def test_of_a_built_in_user_only_the_password_is_set(server: FakeServer) -> None:

@@ -162,7 +162,7 @@ def test_a_node_that_the_quorum_needs_is_not_stopped() -> None:
 def test_a_change_that_splits_the_cluster_needs_an_allowed_full_restart(variables: dict[str, Any]) -> None:
     assert "-e ha_accept=split-during-change:" in read_refusal(FakeCluster(**variables))
     assert list_hosts(FakeCluster(**variables, accept="split-during-change").plan(), "at_once") == HOSTS
-    assert list_stops(FakeCluster(HOSTS[:1], **variables, accept="clients-must-change").plan()) == ["es1"]
+    assert list_stops(FakeCluster(HOSTS[:1], **variables, accept="shuts-out-clients").plan()) == ["es1"]
 
 
 def test_a_node_with_a_new_address_finds_the_others_at_their_old_ones() -> None:

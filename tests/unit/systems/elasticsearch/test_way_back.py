@@ -156,11 +156,17 @@ def test_new_timers_are_watched_until_they_could_fail() -> None:
 
 def test_a_password_ends_only_with_consent_and_after_all_else_is_watched() -> None:
     objects = ["user shop (roles, password)", "index template a (create)"]
-    with pytest.raises(ValidationError, match="clients-must-change:shop"):
+    with pytest.raises(ValidationError, match="shuts-out-clients:shop"):
         FakeCluster().update_validations(objects=objects).plan()
-    plan = FakeCluster(accept="clients-must-change").update_validations(objects=objects).plan()
+    plan = FakeCluster(accept="shuts-out-clients").update_validations(objects=objects).plan()
     assert [step.phase.key for step in plan.steps[-3:]] == ["objects", "watch_first", "revoke"]
     assert plan.steps[-1].is_final
+
+
+def test_a_role_gets_fewer_rights_only_with_consent() -> None:
+    with pytest.raises(ValidationError, match="shuts-out-clients:reader"):
+        FakeCluster().update_validations(objects=["security role reader (fewer rights, indices)"]).plan()
+    assert FakeCluster().update_validations(objects=["security role reader (indices)"]).plan().changes
 
 
 def test_a_built_in_user_gets_its_password_when_the_cluster_could_not_be_asked() -> None:
@@ -169,7 +175,7 @@ def test_a_built_in_user_gets_its_password_when_the_cluster_could_not_be_asked()
 
 
 def test_a_port_that_ends_with_consent_is_no_harm() -> None:
-    assert FakeCluster(http_port=9201, accept="clients-must-change").plan().ending[0] == "10.0.0.1:9200"
+    assert FakeCluster(http_port=9201, accept="shuts-out-clients").plan().ending[0] == "10.0.0.1:9200"
     assert not FakeCluster().plan().ending
 
 

@@ -135,7 +135,7 @@ CHANGES: list[tuple[str, Any, str]] = [
     (
         "mod_jk_sites",
         [{**SITE, "extra": "<Location />\nRequire local\n</Location>"}],
-        "refused: may get 401 or 403.*access-restricted:80",
+        "refused: may get 401 or 403.*shuts-out-clients:site-80",
     ),
     ("mod_jk_sites", [{**SITE, "extra": "<Location />\nRequire all granted\n</Location>"}], NOTHING),
     ("mod_jk_uri_map", ["!/shop/* *"], "refused: users cannot reach the application at /shop/"),

@@ -8,7 +8,9 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from ....catalogue.finding import Finding
 from ....catalogue.rule import Gate
+from ....pipeline.endings import SHUTS_OUT_CLIENTS
 from ....pipeline.errors import group_by_message
+from ..config.declared import FEWER_RIGHTS
 from ..config.settings import LACKS_DISK, LAST_COPY, TLS, get_http_port, get_transport_port
 from ..config.view import NodeView
 from ..rules.node import WAITS_FOR_NODES, check_joined, describe_unassigned
@@ -27,12 +29,6 @@ NO_SAFE_STOP = Gate(
 CLOSES_PORT = Gate(
     "firewall-closes-port", "The firewall would close a port that is still in use", _AT_ONCE, is_for_availability=True
 )
-CLIENTS_MUST_CHANGE = Gate(
-    "clients-must-change",
-    "Clients need another port, address, protocol, name or password",
-    "Those that stay as they are get no answer, or are refused",
-    is_for_availability=True,
-)
 REMOVES_NODE = Gate("removes-node", "A node is in elasticsearch_leaving", "Its shards move away, and it stops")
 STOPS_LAST_COPY = Gate(
     LAST_COPY, "A node stops before its shards have another copy", "These shards are unavailable until it is back"
@@ -43,7 +39,7 @@ TARGET_LACKS_DISK = Gate(
     "The disks fill up to their watermarks. The other shards stay where they are, or are not restored",
     refusal="new",
 )
-GATES = (SPLIT, NO_SAFE_STOP, CLOSES_PORT, CLIENTS_MUST_CHANGE, REMOVES_NODE, STOPS_LAST_COPY, TARGET_LACKS_DISK)
+GATES = (SPLIT, NO_SAFE_STOP, CLOSES_PORT, SHUTS_OUT_CLIENTS, REMOVES_NODE, STOPS_LAST_COPY, TARGET_LACKS_DISK)
 
 _OR_AT_ONCE = "Or accept that all changed nodes restart at once, with an interruption"
 _ROTATION_ADVICE = (
@@ -125,17 +121,22 @@ def check_clients(cluster: ElasticsearchCluster, hosts: Sequence[str]) -> Iterat
     for host in hosts:
         if changes := list_shutting_changes(cluster.nodes[host]):
             text = f"its present clients are shut out: {'; '.join(changes)}"
-            yield CLIENTS_MUST_CHANGE.refuse(host, text, "Keep the value, or prepare the clients first", subject=host)
+            yield SHUTS_OUT_CLIENTS.refuse(host, text, "Keep the value, or prepare the clients first", subject=host)
 
 
-def check_passwords(differences: Sequence[str]) -> Iterator[Finding]:
-    """Yield the users whose clients have a password that ends. ``differences`` are those of the objects."""
+def check_logins(differences: Sequence[str]) -> Iterator[Finding]:
+    """Yield the users and roles whose clients lose a password or a right. ``differences`` are those of the objects."""
     for phrase in differences:
         if phrase.startswith("user ") and phrase.endswith("password)"):
             name = phrase.removeprefix("user ").rpartition(" (")[0]
             text = f"the user {name} gets another password, and the former one stops working at once"
             remedy = "For no interruption, add a second user, move the clients to it, and remove this one"
-            yield CLIENTS_MUST_CHANGE.refuse("", text, remedy, subject=name)
+            yield SHUTS_OUT_CLIENTS.refuse("", text, remedy, subject=name)
+        title, _parenthesis, keys = phrase.rpartition(" (")
+        if keys.startswith(FEWER_RIGHTS):
+            text = f"the {title} gets fewer rights, so requests of its clients may be refused"
+            remedy = "Check that no client needs the former rights"
+            yield SHUTS_OUT_CLIENTS.refuse("", text, remedy, subject=title.rpartition(" ")[2])
 
 
 def refuse_stop(host: str, reason: str, manual_stops: Sequence[str]) -> Finding:

@@ -11,10 +11,10 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Optional, TypedDict, Union, cast
 
-from ..config.declared import User
+from ..config.declared import FEWER_RIGHTS, User
 from ..read.api import Client
 from ..types import ApiObject
-from .security import apply_user, normalize_role
+from .security import apply_user, has_fewer_rights, normalize_role
 
 
 @dataclass(frozen=True)
@@ -170,6 +170,9 @@ def apply_objects(client: Client, rows: Sequence[ApiObject], is_check: bool, *, 
                 keys = ["create"] if body else []
             else:
                 keys = list(diff_object(normalize_body(kind, body), current_body)) if body else ["remove"]
+            is_changed_role = kind == "security_role" and keys and body and current_body
+            if is_changed_role and has_fewer_rights(cast(Mapping[str, Any], current_body), normalize_role(body)):
+                keys.insert(0, FEWER_RIGHTS)
             if keys and not is_check:
                 client.call("PUT" if body else "DELETE", get_path(kind, name), body or None, extra_timeout_s=60)
         differences += [f"{kind.replace('_', ' ')} {name} ({', '.join(keys)})"] if keys else []

@@ -117,7 +117,7 @@ def plan_change(cluster: ElasticsearchCluster) -> Plan:
     # One consent is enough.
     if not any(finding.rule == gates.SPLIT.name for finding in findings):
         findings += gates.check_clients(cluster, [host for host in joined if host in staying])
-    findings += gates.check_passwords(_list_objects(cluster))
+    findings += gates.check_logins(_list_objects(cluster))
     findings += gates.check_blocked_replicas(view, [names[host] for host in rolling_hosts])
     together = [host for host in changing if host not in rolling_hosts]
     starting = [host for host in together if host not in stopped]

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import contextlib
 import copy
+import fnmatch
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
@@ -17,6 +18,7 @@ from urllib.parse import quote
 
 from ..config.declared import (
     BUILT_IN_USERS,
+    FEWER_RIGHTS,
     User,
 )
 from ..read.api import ApiError, Client
@@ -57,6 +59,40 @@ def normalize_role(body: Mapping[str, Any]) -> dict[str, Any]:
     return role
 
 
+def has_fewer_rights(before: Mapping[str, Any], after: Mapping[str, Any]) -> bool:
+    """Return whether a role may lose a right. Both are normalized. Only ``all`` counts as including other rights."""
+
+    def is_granted(privileges: Sequence[str], granted: Sequence[str]) -> bool:
+        return "all" in granted or set(privileges) <= set(granted)
+
+    def list_granted(pattern: str, former: Mapping[str, Any]) -> list[str]:
+        return [
+            privilege
+            for entry in after["indices"]
+            if any(fnmatch.fnmatchcase(pattern, name) for name in entry["names"])
+            and all(entry.get(limit) in (None, former.get(limit)) for limit in ("query", "field_security"))
+            and entry["allow_restricted_indices"] >= former["allow_restricted_indices"]
+            for privilege in entry["privileges"]
+        ]
+
+    keeps_indices = all(
+        is_granted(entry["privileges"], list_granted(pattern, entry))
+        for entry in before["indices"]
+        for pattern in entry["names"]
+    )
+    keeps_others = all(
+        entry in after.get(key, ())
+        for key in ("run_as", "applications", "remote_indices")
+        for entry in before.get(key, ())
+    )
+    return not (keeps_indices and keeps_others and is_granted(before["cluster"], after["cluster"]))
+
+
+def _loses_rights(before: User, after: User) -> bool:
+    keeps_roles = "superuser" in after["roles"] or set(before["roles"]) <= set(after["roles"])
+    return before["enabled"] and not (after["enabled"] and keeps_roles)
+
+
 def normalize_user(body: User) -> User:
     """Return a user with its defaults, and without the password."""
     return {
@@ -92,6 +128,8 @@ def apply_user(client: Client, name: str, body: User, is_check: bool, *, revokes
         if current_user
         else ["create"]
     )
+    if current_user and desired_user and _loses_rights(normalize_user(current_user), normalize_user(body)):
+        keys.insert(0, FEWER_RIGHTS)
     if current_user and not revokes:
         if keys and not is_check:
             client.call("PUT", path, desired_user)

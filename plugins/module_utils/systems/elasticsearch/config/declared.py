@@ -22,6 +22,8 @@ USER_KEYS = frozenset({"password", "roles", "full_name", "email", "metadata", "e
 
 #: in place of the differences, if the cluster cannot be asked
 UNKNOWN_OBJECTS = "templates, repositories, roles and users that differ"
+#: the first of the differences of a user or a role that loses a right
+FEWER_RIGHTS = "fewer rights"
 
 #: variable of the role -> kind
 VARIABLES = {

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Gate
-from ....pipeline.endings import SERVICE_ENDS
+from ....pipeline.endings import SERVICE_ENDS, SHUTS_OUT_CLIENTS
 from ..config.memory import LACKS_MEMORY
 
 DATA_MOVE = Gate(
@@ -65,11 +65,6 @@ PASSWORD_LOCKS_OUT = Gate(
 )
 USER_LOSES_RIGHTS = Gate(
     "user-loses-rights", "A user that is adopted or in use loses a password or a right", "Its clients are refused"
-)
-CLIENTS_SHUT_OUT = Gate(
-    "clients-shut-out",
-    "A change takes away an address or a command that clients use, or asks them for a certificate",
-    "These clients are not served",
 )
 SOCKET_REMOVED = Gate(
     "socket-removed", "The Unix socket of an adopted instance is not kept", "Clients that use it are not served"
@@ -149,7 +144,7 @@ GATES = (
     LIMIT_TOO_LOW,
     PASSWORD_LOCKS_OUT,
     USER_LOSES_RIGHTS,
-    CLIENTS_SHUT_OUT,
+    SHUTS_OUT_CLIENTS,
     SOCKET_REMOVED,
     TLS_LOCKS_OUT,
     TLS_PORT_CLOSED,

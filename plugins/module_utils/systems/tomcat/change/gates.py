@@ -42,9 +42,6 @@ RESTART_WITHOUT_SPARE = Gate(
     is_for_availability=True,
 )
 NO_ACTIVE_WORKER = Gate("no-active-worker", "A balancer would have no active worker", "Its users get 503")
-ACCESS_RESTRICTED = Gate(
-    "access-restricted", "A site that serves gets other access rules", "Clients that they do not name get 401 or 403"
-)
 FIREWALL_CLOSES_PORT = Gate(
     "firewall-closes-port",
     "The firewall would close a port that a Tomcat still uses",
@@ -88,7 +85,6 @@ GATES = (
     REMOVAL_WITHOUT_SPARE,
     RESTART_WITHOUT_SPARE,
     NO_ACTIVE_WORKER,
-    ACCESS_RESTRICTED,
     FIREWALL_CLOSES_PORT,
     ROUTE_IN_USE,
     FILES_DO_NOT_FIT,
@@ -115,7 +111,8 @@ def check_access_rules(cluster: TomcatCluster) -> Iterator[Finding]:
     """Yield the ports whose clients may be refused from now on. No node can ask from where they are."""
     for port in sorted({port for node in cluster.nodes.values() for port in list_restricted_ports(node)}):
         text = f"the pages at port {port} get other access rules, so clients that are served now may get 401 or 403"
-        yield ACCESS_RESTRICTED.refuse("", text, "Check that the rules name all your clients", subject=str(port))
+        remedy = "Check that the rules name all your clients"
+        yield endings.SHUTS_OUT_CLIENTS.refuse("", text, remedy, subject=f"site-{port}")
 
 
 def check_removals(rollout: Rollout, leaving: Sequence[str]) -> Iterator[Finding]:

@@ -16,6 +16,7 @@ from typing import Optional
 from .....catalogue.finding import FindingData
 from .....catalogue.rule import Gate
 from .....host.mounts import describe_memory_dir, is_in_memory
+from .....pipeline.endings import SHUTS_OUT_CLIENTS
 from ...config.acl import parse_acl
 from ...config.instance import InstanceFiles, RunningInstance, ServerSettings
 from ...config.parser import Config, FileError
@@ -295,7 +296,7 @@ def _find_shut_out(
     connections: Sequence[clients.Connection],
 ) -> Iterator[FindingData]:
     for name, text in clients.find_shut_out(desired, running, connections):
-        yield object_to(refusals.CLIENTS_SHUT_OUT, text, "Change these clients first", name)
+        yield object_to(SHUTS_OUT_CLIENTS, text, "Change these clients first", name)
     if tested and tested.users and running.settings.users:
         for name in clients.list_locked_out_users(desired, tested, running, connections):
             text = f"clients are logged in as {name}, and that user would lose its login or a right"
