@@ -27,6 +27,7 @@ from pipeline_run import PipelineRun, collect_configs, collection_errors
 from ansible_collections.steadfast.ha.plugins.plugin_utils.variables.pacemaker import convert_configuration
 
 NOTHING_PENDING = {
+    "restarts_service": False,
     **dict.fromkeys(("missing_packages", "upgrades", "restart_reasons", "cib_changes", "cib_moves", "undeclared"), ()),
     **dict.fromkeys(("certificate_reason", "pcs_reason", "cib")),
     **dict.fromkeys(("findings", "trial", "ending"), ()),

@@ -60,8 +60,10 @@ def ask_services(endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S) ->
         return list(pool.map(lambda endpoint: _ask_endpoint(endpoint, timeout_s), endpoints))
 
 
-def is_machine_answering(answer: Answer) -> bool:
-    """Return whether the request has reached a machine, even if its service has not served it."""
+def may_be_starting(answer: Answer) -> bool:
+    """Return whether a service that is still starting could give this answer, at an address that works."""
+    if answer["error"].startswith(SERVER_ERROR):
+        return answer["error"].startswith(f"{SERVER_ERROR} 503")
     return not answer["error"].startswith((_NO_ANSWER, "no route to host", "network is unreachable"))
 
 

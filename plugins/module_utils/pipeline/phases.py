@@ -81,8 +81,8 @@ class Watch(TypedDict):
     seconds: int
     #: how long clients may go without an answer, as in a planned hand-over
     patience_s: int
-    #: Whether the step starts a service again that it does not change. While the address answers, that service may
-    #: then need ``SYSTEM_settle_timeout``: to go back would only start it once more.
+    #: Whether the step may start a service again that it does not change. While the address answers, that service
+    #: may then need ``SYSTEM_settle_timeout``: to go back would only start it once more.
     restarts_service: bool
     #: how long the node may need to become healthy. 0 means ``SYSTEM_settle_timeout``.
     settle_s: int

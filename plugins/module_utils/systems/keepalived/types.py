@@ -410,6 +410,8 @@ class Change(TypedDict):
     newly_checked: list[str]
     #: seconds after the change in which the node looks healthy although a new check fails
     trial_s: int
+    #: whether a new master runs the same notify scripts as before. They may start a service that is slow.
+    keeps_notify: bool
     #: the instances whose sync group gets a new one. keepalived then elects their master again.
     regrouped: list[str]
 

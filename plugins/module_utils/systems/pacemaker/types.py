@@ -417,6 +417,8 @@ class Validation(CommonValidation):
     trial: list[str]
     #: how long the changed monitors and health checks need to fail
     watch_s: float
+    #: whether the push may start a service again, beside its VIP. Pacemaker does not wait until a unit listens.
+    restarts_service: bool
     #: see ``Plan.ending``
     ending: list[str]
     #: what happens to resources when stopped or new nodes join

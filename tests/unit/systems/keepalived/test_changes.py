@@ -34,6 +34,16 @@ def test_the_least_that_is_enough_is_done() -> None:
     assert decide(write(), write("version 2"))["action"] == "reload"
 
 
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [("notify_master /a", "notify_master /a", True), ("notify_master /a", "notify_master /b", False), ("", "", False)],
+)
+def test_a_service_may_be_slow_only_if_an_unchanged_notify_script_can_start_it(
+    old: str, new: str, expected: bool
+) -> None:
+    assert decide(write(old), write(new, "priority 90"))["keeps_notify"] == expected
+
+
 def track(**commands: str) -> str:
     blocks = [f'vrrp_script {name} {{\nscript "{line}"\ninterval 2\nfall 3\n}}\n' for name, line in commands.items()]
     return "".join(blocks) + write("track_script {", *commands, "}")

@@ -8,6 +8,7 @@ import base64
 from collections.abc import Sequence
 from dataclasses import replace
 from typing import Any
+from xml.etree.ElementTree import fromstring
 
 import pytest
 from module_utils.catalogue.rule import apply_rules
@@ -17,6 +18,7 @@ from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.pipeline.transaction.interface import Situation, WayBack
 from module_utils.pipeline.types import Cluster, build_nodes
 from module_utils.systems.pacemaker.change import links
+from module_utils.systems.pacemaker.config.cib.partners import separates_vip
 from module_utils.systems.pacemaker.config.corosync.parser import parse_config
 from module_utils.systems.pacemaker.read.cli import Cli
 from module_utils.systems.pacemaker.rules.change import FAILED_SINCE_CHANGE
@@ -105,6 +107,22 @@ def test_a_trial_comes_first_and_has_the_watch() -> None:
     change = Change(Simulator(), cib_changes=["adds resource app"], trial=["app"], watch_s=12)
     assert [row.action for row in change.plan.rows] == ["try app", "watch for 12 s", "change the CIB"]
     assert [step.host for step in change.plan.steps if step.phase.key == "save_cib"] == ["db1", "db2", "db3"]
+
+
+VIP = """<primitive id="vip" class="ocf" provider="heartbeat" type="IPaddr2">
+<instance_attributes id="a"><nvpair id="b" name="ip" value="192.0.2.10"/></instance_attributes></primitive>"""
+APP = '<primitive id="app" class="systemd" type="app"/>'
+GROUP = f'<resources><group id="web">{VIP}{APP}</group></resources>'
+
+
+@pytest.mark.parametrize(("score", "is_separated"), [("INFINITY", False), ("-INFINITY", True)])
+def test_no_run_waits_for_a_service_that_need_not_be_with_its_vip(score: str, is_separated: bool) -> None:
+    colocation = f'<constraints><rsc_colocation id="c" rsc="app" with-rsc="vip" score="{score}"/></constraints>'
+    live, merged = (
+        fromstring(f"<cib><configuration>{content}</configuration></cib>")
+        for content in (GROUP, f"<resources>{VIP}{APP}</resources>{colocation}")
+    )
+    assert separates_vip(live, merged) == is_separated
 
 
 def test_pacemaker_starts_only_when_corosync_has_its_members() -> None:

@@ -41,6 +41,7 @@ def decide_change(running: Optional[RunningConfig], new_document: Document) -> C
             removed=[],
             newly_checked=[],
             trial_s=0,
+            keeps_notify=bool(_list_notify_scripts(new_document)),
             regrouped=[],
         )
     old_routers, unreadable = read_routers(running.document)
@@ -69,6 +70,7 @@ def decide_change(running: Optional[RunningConfig], new_document: Document) -> C
     ]
     # Also after a restart, which waits for the first result of each script: a check may fail only on the master.
     trials = [compute_trial_s(new_document, name, checks) for _old, name, checks in new_checks]
+    notify_scripts = _list_notify_scripts(running.document)
     return {
         "action": action,
         "regrouped": regrouped,
@@ -82,6 +84,18 @@ def decide_change(running: Optional[RunningConfig], new_document: Document) -> C
         "removed": sorted(_list_servers_and_routes(running.document) - _list_servers_and_routes(new_document)),
         "newly_checked": [old_name for old_name, _name, _checks in new_checks],
         "trial_s": max([compute_lvs_trial_s(running.document, new_document), *trials]),
+        "keeps_notify": bool(notify_scripts) and notify_scripts <= _list_notify_scripts(new_document),
+    }
+
+
+def _list_notify_scripts(document: Document) -> set[str]:
+    """Return the lines that run a program when a node becomes master."""
+    sections = [*find_all(document.statements, "vrrp_instance"), *find_all(document.statements, "vrrp_sync_group")]
+    return {
+        " ".join(line.words)
+        for section in sections
+        for keyword in ("notify", "notify_master")
+        for line in find_all(section.block, keyword)
     }
 
 

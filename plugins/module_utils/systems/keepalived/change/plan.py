@@ -149,7 +149,14 @@ def _plan_node_watch(cluster: KeepalivedCluster, node: KeepalivedNode, write: St
     # A check that has failed for its whole time will not pass later.
     settle_s = seconds + 2 * patience_s if seconds and node.validation["action"] == "reload" else 0
     expected: Optional[Arguments] = None if node.validation["action"] == "write" else {}
-    return plan_watch(write, seconds, patience_s=patience_s, settle_s=settle_s, expected=expected)
+    return plan_watch(
+        write,
+        seconds,
+        patience_s=patience_s,
+        restarts_service=node.validation["keeps_notify"],
+        settle_s=settle_s,
+        expected=expected,
+    )
 
 
 def _plan_files(node: KeepalivedNode, write: Step) -> Iterator[Step]:

@@ -109,10 +109,10 @@ def plan_restart(cluster: KeepalivedCluster) -> Plan:
     for row in nodes.describe_restarts({host: _list_returning(cluster, cluster.nodes[host]) for host in order}):
         turn = Turn(row.node)
         steps.append(Step(Phase.RESTART, row.node, row.action, row.reason, row.clients, turn=turn))
+        node = cluster.nodes[row.node]
+        patience_s = compute_patience_s(node.state, is_handed_over=False)
         steps.append(
-            plan_watch(
-                steps[-1], patience_s=compute_patience_s(cluster.states[row.node], is_handed_over=False), expected={}
-            )
+            plan_watch(steps[-1], patience_s=patience_s, restarts_service=node.validation["keeps_notify"], expected={})
         )
     return Plan(steps=steps, outcome=f"keepalived was restarted on {', '.join(order)}.")
 

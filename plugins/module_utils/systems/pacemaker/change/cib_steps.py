@@ -41,7 +41,13 @@ def plan_cib(change: ClusterChange, *, has_starts: bool) -> Iterator[Step]:
     yield from pushes
     if is_watched:
         # The reasons may have values from a vault, which only the printed plan hides.
-        yield plan_watch(replace(pushes[0], reason=""), seconds, patience_s=PATIENCE_S, phase=Phase.WATCH_CIB)
+        yield plan_watch(
+            replace(pushes[0], reason=""),
+            seconds,
+            patience_s=PATIENCE_S,
+            restarts_service=validation["restarts_service"],
+            phase=Phase.WATCH_CIB,
+        )
     for name in removed:
         action = f"remove {name} from the CIB"
         yield Step(Phase.REMOVE_FROM_CIB, host, action, LEAVES, arguments=Names(names=[name]), is_final=True)

@@ -44,7 +44,9 @@ def plan_join(
     seconds = _compute_detection_s(change.keys) if has_new_timers else 0
     for node in nodes:
         step = Step(Phase.WRITE, node.host, "load corosync.conf", subject="all")
-        yield plan_watch(step, seconds, patience_s=_JOIN_PATIENCE_S, expected=joined, phase=Phase.WATCH_JOIN)
+        yield plan_watch(
+            step, seconds, patience_s=_JOIN_PATIENCE_S, restarts_service=True, expected=joined, phase=Phase.WATCH_JOIN
+        )
 
 
 def build_meet(keys: Keys, ids: Collection[int], links_down: Optional[list[list[int]]]) -> Meet:

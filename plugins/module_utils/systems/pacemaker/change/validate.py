@@ -33,6 +33,7 @@ from ..config.cib.existing import ExistingObjects, is_in_run_maintenance, read_p
 from ..config.cib.group_agents import CHECK_AGENT, add_group_agents
 from ..config.cib.merge import Scope
 from ..config.cib.monitors import compute_watch_s
+from ..config.cib.partners import separates_vip
 from ..config.cib.rename import rename_nodes
 from ..config.cib.resources import AgentInputs, build_resources
 from ..config.cib.schema import parse_boolean
@@ -114,6 +115,7 @@ def validate_node(cli: Cli, config: Config, *, check_mode: bool) -> Validation:
         cib_moves=[],
         trial=[],
         watch_s=0,
+        restarts_service=False,
         ending=[],
         join_moves=[],
         undeclared=[],
@@ -262,6 +264,7 @@ def compare_cib(patcher: CibPatcher, live: Element, config: Config, validation: 
     visible_moves = [move for move in all_moves if _affects_clients(move, live, merged)]
     validation["trial"] = trial.names if trial else []
     validation["watch_s"] = min(compute_watch_s(live, merged), config["params"]["settle_timeout"])
+    validation["restarts_service"] = bool(visible_moves) and not separates_vip(live, merged)
     validation["cib_changes"] = report["changes"] + [move["message"] for move in all_moves if move not in visible_moves]
     validation["cib_moves"] = [move["message"] for move in visible_moves]
     leaving = [node["name"] for node in config["change"]["removed_nodes"]]

@@ -14,8 +14,9 @@ from ....host import network, systemd
 from ....host.files import read_text
 from ....host.listeners import Listener, Offer, build_offer
 from ....host.process import Run
-from ..config.cib.elements import Primitive, get_id, list_primitives
+from ..config.cib.elements import Primitive, list_primitives
 from ..config.cib.group_agents import CHECK_AGENT, CLOUD_AGENT
+from ..config.cib.partners import find_partners
 from ..config.databases import PROGRAMS, get_type
 from ..config.layout import AGENT_DIR
 from ..types import LocalResource
@@ -45,16 +46,11 @@ def read_local_resources(
 def list_offers(cib: Element, active_vips: Collection[str], sockets: Sequence[Listener]) -> list[Offer]:
     """Return each active VIP with the services that are grouped or colocated with it, and their sockets."""
     primitives = list_primitives(cib.findall("configuration/resources/*"))
-    colocations = [
-        {entry.get("rsc", ""), entry.get("with-rsc", ""), *map(get_id, entry.iter("resource_ref"))}
-        for entry in cib.findall("configuration/constraints/rsc_colocation")
-        if not entry.get("score", "").startswith("-")
-    ]
     offers = []
     for vip in primitives:
         if vip.name not in active_vips:
             continue
-        partners = set(vip.containers).union(*(names for names in colocations if not names.isdisjoint(vip.containers)))
+        partners = find_partners(cib, vip)
         services = [
             PROGRAMS.get(get_type(primitive.agent), primitive.agent) if not primitive.unit else primitive.agent
             for primitive in primitives
