@@ -8,16 +8,19 @@ import time
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from ..module_utils.catalogue.finding import Finding
+from ..module_utils.catalogue.output import format_not_checked
 from ..module_utils.catalogue.rule import apply_rules
 from ..module_utils.node.way_back import Phase
 from ..module_utils.pipeline.planning.assessment import collect_facts
 from ..module_utils.pipeline.planning.baseline import is_inherited
 from ..module_utils.pipeline.planning.policy import judge_health
-from ..module_utils.pipeline.transaction.harm import Round, judge_round
+from ..module_utils.pipeline.refusal import Verdict
+from ..module_utils.pipeline.rendered_files import mask_secrets
+from ..module_utils.pipeline.transaction.harm import Round, judge_round, select_problems
 from ..module_utils.pipeline.types import CommonState
 from ..plugin_utils.steps.cluster import add_accepted
 from ..plugin_utils.steps.results import HOST, PLAN, WATCH, JudgeResult, WatchResult
+from ..plugin_utils.steps.transaction import collect_secrets
 from ..plugin_utils.steps.watch import WatchAction
 from ..plugin_utils.variables.resolve import to_builtin
 
@@ -35,27 +38,31 @@ class ActionModule(WatchAction):
         states = {host: result["state"] for host, result in results.items() if "state" in result}
         plan = PLAN.get(self.task_vars)
         problems = {host: self._list_problems(host, result) for host, result in results.items()}
+        health = self._apply_rules(states)
         seen = Round(
             began=began,
             ended=time.time(),
             sights={host: result["sight"] for host, result in results.items()},
-            errors=self._apply_rules(states),
+            errors=[finding for finding in health.errors if not is_inherited(finding, plan["baseline"])],
             problems=problems,
             is_hopeless=any(problems[host] and self.system.transaction.has_given_up(states[host]) for host in states),
             lost=[host for host in plan["hosts"] if host not in results],
         )
         judgement = judge_round(self.before, self.limits, seen, self.progress)
         steps = [watch["step"] for watch in self.watches.values()]
-        is_stopping = judgement.verdict in ("harm", "unsettled")
+        message = ""
+        if judgement.verdict in ("harm", "unsettled"):
+            message = mask_secrets(f"{'; '.join(judgement.reasons)}. See {self.system.logs}.", collect_secrets(self))
         return {
             "verdict": judgement.verdict,
             "progress": judgement.progress,
             "reasons": list(judgement.reasons),
             "has_outage": judgement.has_outage,
+            "doubts": format_not_checked(health.unverified),
             "step": "; ".join(dict.fromkeys(steps)),
             "hosts": list(self.watches),
             "is_afterthought": "cluster_looks_once" in self.task_vars,
-            "msg": f"{'; '.join(judgement.reasons)}. See {self.system.logs}." if is_stopping else "",
+            "msg": message,
         }
 
     def _list_problems(self, host: str, result: WatchResult) -> Sequence[str]:
@@ -63,25 +70,25 @@ class ActionModule(WatchAction):
             return [f"it cannot be read: {result['unreadable']}"]
         if host not in self.watches or self.watches[host]["expected"] is None:
             return []
-        # A service that was down before must not stop the play that may repair it.
         plan = PLAN.get(self.task_vars)
-        # Only the step that changes a daemon can be expected to cure it.
-        may_cure = self.phase not in _SETTINGS_PHASES and "failure" not in plan and plan["checkpoint_step"] != "resume"
-        if not may_cure and self.before["problems"].get(host):
-            return []
-        inherited = plan["baseline"]["problems"].get(host, [])
-        return [problem for problem in result["state"]["problems"] if problem not in inherited]
+        is_going_back = "failure" in plan or plan["checkpoint_step"] == "resume"
+        return select_problems(
+            result["state"]["problems"],
+            earlier=self.before["problems"].get(host, []),
+            inherited=plan["baseline"]["problems"].get(host, []),
+            may_cure=self.phase not in _SETTINGS_PHASES and not is_going_back,
+        )
 
-    def _apply_rules(self, states: Mapping[str, CommonState]) -> list[Finding]:
+    def _apply_rules(self, states: Mapping[str, CommonState]) -> Verdict:
         """A member that did not run before, and does not yet, is left out: its turn may still come."""
         names = self.system.transaction.step_rules
         plan = PLAN.get(self.task_vars)
         if "failure" in plan and not self.is_recheck:
-            return []
+            return Verdict()
         rules = [rule for rule in self.system.rules if self.is_recheck or rule.name in names]
         hosts = HOST.collect(self.task_vars, self.hosts)
         states = {host: state for host, state in states.items() if state["running"] or host in self.before["problems"]}
         absent = [str(member) for member in hosts[self.host]["params"]["members"] if member not in states]
         facts = replace(collect_facts(self.system, states, absent=absent), is_end_of_run=True)
-        errors = judge_health(apply_rules(rules, facts), add_accepted(self.request.acceptance, hosts)).errors
-        return [finding for finding in errors if not is_inherited(finding, plan["baseline"])] if states else []
+        acceptance = add_accepted(self.request.acceptance, hosts)
+        return judge_health(apply_rules(rules, facts), acceptance) if states else Verdict()

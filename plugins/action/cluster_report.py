@@ -47,6 +47,7 @@ class ActionModule(StepAction):
         return Ending(
             error="; ".join(filter(None, errors)).removeprefix("STOPPED: ").partition(" -- ")[0],
             harms=judged["reasons"] if judged.get("verdict") == "harm" else [],
+            doubts=judged["reasons"] if judged.get("verdict") == "unsettled" else judged.get("doubts", []),
             summary=self.system.describe_cluster(states) if states else "",
             differences={host: result.get("difference") for host, result in differences.items()},
         )

@@ -7,7 +7,7 @@ from __future__ import annotations
 import time
 from typing import Any, Optional
 
-from ..module_utils.host.client import TIMEOUT_S, Answer, is_machine_answering
+from ..module_utils.host.client import TIMEOUT_S, Answer, may_be_starting
 from ..module_utils.pipeline.transaction.harm import Sight
 from ..plugin_utils.runtime.ansible_internals import get_task_id
 from ..plugin_utils.runtime.connection import watch_connection
@@ -21,6 +21,8 @@ from ..plugin_utils.variables.resolve import to_builtin
 
 #: between two looks, in seconds
 _PAUSE_S = 0.7
+#: To read a node costs several times as much as a request. While no address moves, this is often enough.
+_READ_PAUSE_S = 3
 #: A changed node usually settles within this time. It saves a second round.
 _FIRST_WAIT_S = 2
 
@@ -36,15 +38,23 @@ class ActionModule(WatchAction):
         served = self._list_served(self._get_last_state())
         is_awaited = bool(self.progress and self.host in self.progress["waiting"])
         may_wait = not (self.progress or self.limits.seconds) and self.limits.settle_s and self._has_to_be_healthy
+        read_at = 0.0
+        local_addresses: list[bool] = []
         while True:
             answers = self._ask_until_served(shared)
-            result = self._read_node(_FIRST_WAIT_S if may_wait and self._failing_since is None else 0)
-            serving = self._list_served(result.get("state"))
-            now = time.time()
-            has_settled = is_awaited and now >= until and "state" in result and not result["state"]["problems"]
-            if set(serving) != set(served) or has_settled:
-                shared.end()
-            if now >= round_ends or shared.wait(min(_PAUSE_S, round_ends - now)):
+            has_moved = local_addresses != [answer["is_local"] for answer in answers]
+            local_addresses = [answer["is_local"] for answer in answers]
+            is_due = time.time() >= min(read_at + _READ_PAUSE_S, round_ends) or shared.wait(0)
+            if is_read := is_due or is_awaited or has_moved:
+                result = self._read_node(_FIRST_WAIT_S if may_wait and self._failing_since is None else 0)
+                serving = self._list_served(result.get("state"))
+                read_at = time.time()
+                has_settled = is_awaited and read_at >= until and "state" in result and not result["state"]["problems"]
+                if set(serving) != set(served) or has_settled:
+                    shared.end()
+            # The judge and the way back need the node as it is at the end.
+            has_ended = read_at >= round_ends or shared.wait(min(_PAUSE_S, round_ends - time.time()))
+            if has_ended and is_read:
                 break
         sight = Sight(
             answers=answers,
@@ -68,7 +78,7 @@ class ActionModule(WatchAction):
                 return answers
             self._failing_since = self._failing_since or asked_at
             # A service that is starting has more than one round.
-            is_starting = self.limits.start_s and all(map(is_machine_answering, answers))
+            is_starting = self.limits.start_s and all(map(may_be_starting, answers))
             since = max(self._failing_since, shared.began) if is_starting else self._failing_since
             if time.time() - since >= self.limits.patience_s:
                 shared.end()

@@ -13,9 +13,10 @@ from ..module_utils.pipeline.phases import SharedPhase, Watch
 from ..module_utils.pipeline.plan import Step, format_rows, list_rows
 from ..module_utils.pipeline.planning.baseline import HEALTHY
 from ..module_utils.pipeline.rendered_files import mask_secrets
+from ..module_utils.pipeline.transaction.failure import Evidence, LastWatch, describe_failure
 from ..module_utils.pipeline.transaction.interface import Situation, WayBack
 from ..module_utils.pipeline.transaction.notes import Notes
-from ..module_utils.pipeline.transaction.report import Decision, Failure, format_cause
+from ..module_utils.pipeline.transaction.report import Failure, format_cause
 from ..module_utils.pipeline.transaction.way_back import describe_foreign
 from ..module_utils.pipeline.types import Cluster, build_nodes
 from ..plugin_utils.runtime.locks import find_lost_lock
@@ -51,7 +52,7 @@ class ActionModule(StepAction):
             for host, result in results.items()
             if result.get("difference") and result["difference"]["id"] == self._change["id"]
         }
-        failure = self._describe_failure(differences)
+        failure = describe_failure(self._collect_evidence(differences))
         steps = self._plan_steps(differences, failure) if failure["decision"] == "back" else []
         mask = partial(mask_secrets, secrets=collect_secrets(self))
         failure["headline"] = mask(failure["headline"])
@@ -76,39 +77,25 @@ class ActionModule(StepAction):
             "_ansible_no_log": self.is_hidden,
         }
 
-    def _describe_failure(self, differences: Mapping[str, Difference]) -> Failure:
-        judged = JUDGE.get(self.task_vars)
-        health = HEALTH.get(self.task_vars)
-        is_complete = health.get("verdict") == "unhealthy"
-        is_step_harm = judged.get("verdict") == "harm" and not judged["is_afterthought"]
-        if is_step_harm:
-            step = f"the step '{judged['step']}'" if judged["step"] else "the change"
-            has_lost_node = not set(self._plan["hosts"]) <= set(self.hosts)
-            headline = f"a node was lost during {step}." if has_lost_node else f"{step} did harm."
-            reasons = to_builtin(judged["reasons"])
-        elif health.get("harms"):
-            headline, reasons = "the last check has found harm.", to_builtin(health["harms"])
-        elif self._plan["transaction"]["is_undoing"]:
-            headline, reasons = "an earlier run has begun to take its change back.", []
-        else:
-            headline, reasons = "the change has failed.", to_builtin([*self._list_errors(), *judged.get("reasons", ())])
-        is_harm = is_step_harm or bool(health.get("harms"))
-        is_worse = is_harm or judged.get("verdict") == "harm" or self._plan["transaction"]["is_undoing"]
-        witnesses = [host for host in judged.get("hosts", ()) if is_step_harm and host in differences] or [
-            host for host, difference in differences.items() if difference["has_changes"]
-        ]
-        return Failure(
-            decision=self._decide(differences, is_worse=is_worse),
-            headline=headline,
-            reasons=list(dict.fromkeys(reasons)),
-            logs={
-                host: differences[host]["log"] for host in [host for host in witnesses if differences[host]["log"]][:2]
-            },
-            left={},
-            stays=[],
-            lost=[host for host in self._notes["changing"] if host not in self.hosts],
-            is_complete=is_complete,
-            is_harm=is_harm,
+    def _collect_evidence(self, differences: Mapping[str, Difference]) -> Evidence:
+        judged = to_builtin(JUDGE.get(self.task_vars))
+        health = to_builtin(HEALTH.get(self.task_vars))
+        watch = None
+        if "verdict" in judged:
+            watch = LastWatch(
+                judged["verdict"], judged["reasons"], judged["step"], judged["hosts"], judged["is_afterthought"]
+            )
+        return Evidence(
+            notes=self._notes,
+            planned_hosts=self._plan["hosts"],
+            hosts=self.hosts,
+            differences=differences,
+            watch=watch,
+            errors=self._list_errors(),
+            last_harms=health.get("harms", []) if health.get("verdict") == "unhealthy" else None,
+            is_undoing=self._plan["transaction"]["is_undoing"],
+            has_lost_lock=bool(find_lost_lock()),
+            keeps_failed_change=keeps_failed_change(self),
         )
 
     def _list_errors(self) -> list[str]:
@@ -119,15 +106,6 @@ class ActionModule(StepAction):
         errors = {host: self.task_vars["hostvars"][host]["__cluster_task_error"] for host in self.hosts}
         lost = [f"{host} no longer answers Ansible" for host in self._plan["hosts"] if host not in self.hosts]
         return [*(f"on {host}, {error}" for host, error in errors.items() if error), *lost]
-
-    def _decide(self, differences: Mapping[str, Difference], *, is_worse: bool) -> Decision:
-        if find_lost_lock():
-            return "unharmed"
-        if not any(difference["has_changes"] or _has_other_changes(difference) for difference in differences.values()):
-            return "unchanged"
-        if not is_worse and self._notes["before"]["errors"]:
-            return "unharmed"
-        return "kept" if keeps_failed_change(self) and not self._plan["transaction"]["is_undoing"] else "back"
 
     def _plan_steps(self, differences: Mapping[str, Difference], failure: Failure) -> Sequence[Step]:
         """Return the steps, and add to the failure what they leave."""
@@ -182,10 +160,6 @@ class ActionModule(StepAction):
             checkpoint=self._plan["checkpoint"],
         )
         return self.system.transaction.plan_way_back(situation)
-
-
-def _has_other_changes(difference: Difference) -> bool:
-    return bool(difference["kernel_settings"]) or difference["units"] != difference["former_units"]
 
 
 def _leave_out_settings(difference: Difference) -> Difference:

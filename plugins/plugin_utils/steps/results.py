@@ -258,6 +258,8 @@ class JudgeResult(TaskResult, total=False):
     progress: Progress
     reasons: list[str]
     has_outage: bool
+    #: what the rules could not check, if that hides whether clients are served
+    doubts: list[str]
     #: the watched step, and its hosts
     step: str
     hosts: list[str]

@@ -16,13 +16,15 @@
       ansible.builtin.include_tasks: "{{ role_path }}/tasks/carry_out.yml"
       vars:
         __cluster_is_watched: true
-
-    - name: Remove the saved state
-      steadfast.ha.cluster_checkpoint:
-        step: drop
   rescue:
     - name: Take the change back
       ansible.builtin.include_tasks: ../../cluster/tasks/go_back.yml
+
+# Outside of the block: the change has passed, so a host that fails here must not go back alone.
+- name: Remove the saved state
+  steadfast.ha.cluster_checkpoint:
+    step: drop
+  when: __cluster_plan.checkpoint is defined
 
 - name: End the run with what has happened
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml

@@ -8,6 +8,7 @@ for what the roles read with the shell), ``client_error`` (what each request as 
 With ``unreachable_after``, the host is lost when the journal has that line.
 ``full_facts`` are those that only a full gathering finds.
 With ``is_harmed``, each request fails from the first written file of any host until a way back has restored one.
+``failing_checkpoint_step`` names a step of the module cluster_checkpoint that fails.
 Only the commands of the lock really run, on the controller; the journal calls them ``lock``.
 """
 
@@ -92,6 +93,8 @@ def _answer_module(action: ActionBase, module_name: str = "", module_args: Any =
         )
         answer = {"error": error, "is_local": False}
         return {"answers": [{**endpoint, **answer} for endpoint in module_args["endpoints"]]}
+    if module == "cluster_checkpoint" and module_args["step"] == results.get("failing_checkpoint_step"):
+        return {"failed": True, "msg": "the file system is read-only"}
     if module == "cluster_checkpoint" and module not in results:
         return _answer_checkpoint(module_args)
     if module == "setup" and "full_facts" in results and "!all" not in (module_args or {}).get("gather_subset", ()):

@@ -12,7 +12,7 @@ from module_utils.catalogue.facts import Clients
 from module_utils.catalogue.finding import Finding
 from module_utils.pipeline.phases import SharedPhase
 from module_utils.pipeline.plan import Plan, Step
-from module_utils.pipeline.transaction.harm import Judgement, Limits, Round, judge_round
+from module_utils.pipeline.transaction.harm import Judgement, Limits, Round, judge_round, select_problems
 from module_utils.pipeline.transaction.notes import is_judged_first, is_return
 from module_utils.pipeline.transaction.observation import leave_out_ending, observe
 from module_utils.pipeline.transaction.report import choose_last_step, format_report
@@ -64,7 +64,15 @@ def test_a_hand_over_is_no_harm_and_a_longer_outage_is() -> None:
     assert harm.reasons == ["on n2: a request to 192.0.2.10:80 fails: refused"]
 
 
-@pytest.mark.parametrize(("error", "verdict"), [("connection refused", "again"), ("no answer within 3 s", "harm")])
+@pytest.mark.parametrize(
+    ("error", "verdict"),
+    [
+        ("connection refused", "again"),
+        ("HTTP status 503 for GET /", "again"),
+        ("HTTP status 500 for GET /", "harm"),
+        ("no answer within 3 s", "harm"),
+    ],
+)
 def test_a_service_that_the_step_has_started_again_gets_its_time_while_its_address_answers(
     error: str, verdict: str
 ) -> None:
@@ -74,6 +82,19 @@ def test_a_service_that_the_step_has_started_again_gets_its_time_while_its_addre
         verdict,
         "harm",
     ]
+
+
+def test_a_service_that_the_cluster_has_given_up_is_not_starting() -> None:
+    assert judge_round(BEFORE, replace(LIMITS, start_s=60), look(6, 0, is_hopeless=True)).verdict == "harm"
+
+
+@pytest.mark.parametrize(
+    ("earlier", "may_cure", "expected"), [([], False, ["new"]), (["old"], True, ["new"]), (["old"], False, [])]
+)
+def test_a_node_with_earlier_problems_has_to_be_healthy_only_after_a_step_that_may_cure_it(
+    earlier: list[str], may_cure: bool, expected: list[str]
+) -> None:
+    assert select_problems(["down", "new"], earlier=earlier, inherited=["down"], may_cure=may_cure) == expected
 
 
 def test_a_rule_that_says_that_clients_are_not_served_has_the_same_patience() -> None:
@@ -173,7 +194,7 @@ FAILURE: Any = {
     "decision": "back", "headline": "the step 'n2: reload' did harm.", "reasons": ["on n2: fault"], "stays": [],
     "logs": {"n2": ["check failed"]}, "left": {}, "lost": [], "is_complete": False, "is_harm": True,
 }  # fmt: skip
-ENDING: Any = {"error": "", "harms": [], "summary": "n1 holds web.", "differences": {}}
+ENDING: Any = {"error": "", "harms": [], "doubts": [], "summary": "n1 holds web.", "differences": {}}
 CHANGED = {"has_changes": True, "is_undoing": False, "changed": ["/a"], "foreign": [], "entries": []}
 
 
@@ -182,6 +203,7 @@ CHANGED = {"has_changes": True, "is_undoing": False, "changed": ["/a"], "foreign
     [
         ({}, {}, ["TAKEN BACK: the step 'n2", "    check failed", "serves again. n1 holds web."], "drop drop"),
         ({}, {"harms": ["no answer"]}, ["may not be the cause.\n- no answer."], "drop drop"),
+        ({}, {"doubts": ["n1 cannot be read"]}, ["not known whether it serves.\n- n1 cannot"], "drop drop"),
         ({"stays": ["n1: /b"]}, {}, ["not taken back:\n- n1: /b."], "drop drop"),
         ({"lost": ["n3"]}, {}, ["n3 may still have the change", "run: COMMAND"], "undone undone"),
         (
@@ -198,7 +220,7 @@ CHANGED = {"has_changes": True, "is_undoing": False, "changed": ["/a"], "foreign
         ),
         ({"decision": "kept"}, {}, ["KEPT", "ha_keep_failed_change is true"], "keep keep"),
     ],
-    ids=["back", "harm stays", "foreign file", "lost node", "last member", "failed", "kept"],
+    ids=["back", "harm stays", "unknown", "foreign file", "lost node", "last member", "failed", "kept"],
 )
 def test_the_last_message_says_what_is_in_force(failure: Any, ending: Any, words: list[str], last_steps: str) -> None:
     failure, ending = {**FAILURE, **failure}, {**ENDING, **ending}

@@ -46,6 +46,12 @@ def test_harm_is_taken_back_under_the_lock_and_ends_the_play(tmp_path: Path) -> 
     assert "c1n2 lock" in run.journal[run.journal.index("c1n2 checkpoint drop") :]
 
 
+def test_no_host_goes_back_from_a_change_that_has_passed(tmp_path: Path) -> None:
+    run = run_change(tmp_path, c1n2={"failing_checkpoint_step": "drop"})
+    assert (run.code, list_checkpoint_steps(run, "c1n2")) == (2, ["save"]), run.output
+    assert "the file system is read-only" in run.output
+
+
 def test_a_kept_change_stays_and_the_play_goes_on(tmp_path: Path) -> None:
     run = run_change(tmp_path, "-e", "ha_keep_failed_change=true", c1n2={"is_harmed": True})
     assert (run.code, list_checkpoint_steps(run, "c1n2")) == (0, ["save", "compare", "keep"]), run.output

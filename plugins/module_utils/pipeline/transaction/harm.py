@@ -12,7 +12,7 @@ from typing import Literal, Optional, TypedDict
 from ...catalogue.clients import format_endpoint
 from ...catalogue.finding import Finding
 from ...catalogue.output import format_findings
-from ...host.client import Answer, is_machine_answering
+from ...host.client import Answer, may_be_starting
 from ..planning.baseline import identify_finding
 from .observation import Observation
 
@@ -100,7 +100,7 @@ def judge_round(before: Observation, limits: Limits, seen: Round, earlier: Optio
     problems = {host: list(entries) for host, entries in seen.problems.items() if entries}
     progress = _advance(limits, seen, errors, list(problems), earlier)
     failures = _describe_failures(seen.sights)
-    outages = [(sight["failing_since"], _get_patience_s(limits, sight)) for sight in seen.sights.values()]
+    outages = [(sight["failing_since"], _get_patience_s(limits, seen, sight)) for sight in seen.sights.values()]
     outages.append((progress["outage_since"], limits.patience_s))
     is_out_too_long = any(since is not None and seen.ended - since >= patience_s for since, patience_s in outages)
     flapping = [
@@ -122,8 +122,21 @@ def judge_round(before: Observation, limits: Limits, seen: Round, earlier: Optio
     return Judgement("unsettled" if are_old and not errors else "harm", progress, reasons)
 
 
-def _get_patience_s(limits: Limits, sight: Sight) -> float:
-    is_starting = all(is_machine_answering(answer) for answer in sight["answers"])
+def select_problems(
+    problems: Sequence[str], *, earlier: Sequence[str], inherited: Sequence[str], may_cure: bool
+) -> list[str]:
+    """Return the problems of a node that count against a step.
+
+    ``earlier``: those that it had before the run. Only a step that changes its daemon ``may_cure`` them.
+    ``inherited``: those of a service that was down before. They must not stop the play that may repair it.
+    """
+    if earlier and not may_cure:
+        return []
+    return [problem for problem in problems if problem not in inherited]
+
+
+def _get_patience_s(limits: Limits, seen: Round, sight: Sight) -> float:
+    is_starting = not seen.is_hopeless and all(map(may_be_starting, sight["answers"]))
     return max(limits.patience_s, limits.start_s if is_starting else 0)
 
 

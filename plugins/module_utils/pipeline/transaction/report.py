@@ -44,6 +44,8 @@ class Ending(TypedDict):
     error: str
     #: what is still wrong
     harms: list[str]
+    #: why it is not known whether clients are served
+    doubts: list[str]
     #: who serves now
     summary: str
     #: host -> how it differs from its checkpoint now, if that stays
@@ -100,6 +102,8 @@ def _describe_return(failure: Failure, ending: Ending, command: str) -> Sequence
     if ending["harms"]:
         headline = "The former state is back, but the harm stays. So the change may not be the cause."
         lines = [format_list(headline, ending["harms"])]
+    elif ending["doubts"]:
+        lines = [format_list("The former state is back, but it is not known whether it serves.", ending["doubts"])]
     else:
         lines = [f"The former state serves again. {ending['summary']}".strip()]
     if failure["lost"]:
