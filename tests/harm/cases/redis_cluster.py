@@ -63,7 +63,11 @@ RIGHT = [
     Change("new_user", {"redis_cluster_users": [APP]}),
     Change("second_password", {"redis_cluster_former_passwords": ["a password for the next rotation"]}),
     Change("no_failback", {"redis_cluster_failback_enabled": False}),
-    Change("more_clients", {"redis_cluster_client_sources/1": "198.51.100.0/24"}),
+    Change(
+        "more_clients",
+        {"redis_cluster_client_sources/1": "198.51.100.0/24"},
+        options=("-e", "ha_accept=shuts-out-clients"),
+    ),
     Change("restart", {f"{CONFIG}/tcp-backlog": 1024, "redis_cluster_limit_nofile": 9000, f"{CONFIG}/hz": 20}),
     Change(
         "new_replica", {"db1:redis_cluster_instances/2": {"port": 7002}}, options=("-e", "ha_accept=member-removal")
