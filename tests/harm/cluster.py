@@ -11,7 +11,7 @@ import signal
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import yaml
@@ -28,6 +28,18 @@ RECORDS = ROOT / "build" / "harm-records"
 @dataclass(frozen=True)
 class ChangeableExample(Example):
     """An example whose inventory also has the lab's replacements. As extra variables, no case could change them."""
+
+    by_ssh: bool = False
+
+    @property
+    def uses_ssh(self) -> bool:
+        """See ``Change``."""
+        return self.by_ssh
+
+    def boot(self) -> None:
+        """Boot the machines. They get sshd if a case needs it."""
+        Example.boot(replace(self, by_ssh=self.system == "keepalived"))
+        self.write_inventory()
 
     def list_options(self) -> list[str]:
         """Return none."""
@@ -49,7 +61,7 @@ class Trial:
     """One change on the cluster. The output of each run goes to a file of its own."""
 
     def __init__(self, example: ChangeableExample, change: Change, test: str) -> None:
-        self.example = example
+        self.example = replace(example, by_ssh=change.uses_ssh)
         self.change = change
         self._directory = RECORDS / example.system / test
         self._directory.mkdir(parents=True, exist_ok=True)

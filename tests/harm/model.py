@@ -39,6 +39,8 @@ class Change:
     clean_up: Mapping[str, str] = field(default_factory=dict)
     #: more arguments of ansible-playbook, such as ``("-e", "ha_accept=NAME")``. The run that goes back has them, too.
     options: Sequence[str] = ()
+    #: Whether Ansible connects by SSH, so that the change can cut it off. Only keepalived's machines have sshd.
+    uses_ssh: bool = False
 
 
 @dataclass(frozen=True)

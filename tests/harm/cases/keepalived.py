@@ -44,6 +44,17 @@ HARMFUL = [
         word="all at once",
     ),
     HarmfulChange("kernel_setting", {"node_sysctl": {"net.ipv4.conf.all.arp_ignore": 8}}),
+    HarmfulChange(
+        "firewall_cuts_ansible_off",
+        {
+            "node_firewall_openings/1": {"name": "ssh", "protocol": "tcp", "port": 22, "from": ["198.51.100.0/24"]},
+            "node_rollback_seconds": 20,
+        },
+        options=("-e", "ha_accept=shuts-out-clients"),
+        uses_ssh=True,
+        word="the timer of the node has undone them",
+        shows_on_standby=True,
+    ),
 ]
 RIGHT = [
     Change("second_vip", {f"{WEB}/addresses/2": SECOND_VIP}, options=ENDS_SECOND_VIP),
