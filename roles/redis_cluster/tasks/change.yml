@@ -65,7 +65,7 @@
 # In the plan: change; repair; fail over; take masters back; promote a replica without a vote.
 - name: Form the cluster, or change its masters, replicas and slots
   ansible.builtin.include_tasks: change_topology.yml
-  when: "'topology' in __cluster_plan.phases"
+  when: "'topology' in __cluster_plan.phases and 'watch_first' not in __cluster_plan.phases"
 
 # In the plan: restart; fail over, restart, fail back.
 - name: Restart one instance at a time
@@ -73,6 +73,16 @@
   vars:
     cluster_turn_file: restart_instance.yml
   when: "'restart' in __cluster_plan.phases"
+
+- name: Watch the restarted instances before the steps that cannot be undone
+  ansible.builtin.include_tasks: ../../cluster/tasks/watch.yml
+  vars:
+    cluster_watched: watch_first
+  when: "'watch_first' in __cluster_plan.phases"
+
+- name: Move slots and remove members, now that the restarts have done no harm
+  ansible.builtin.include_tasks: change_topology.yml
+  when: "'watch_first' in __cluster_plan.phases"
 
 - name: Stop the instances that have left the cluster
   ansible.builtin.include_tasks: retire.yml

@@ -206,6 +206,14 @@ def test_the_plan_marks_what_cannot_be_undone(arguments: Any, phases: set[str]) 
     assert {step.phase.key for step in make_plan(**arguments).steps if step.is_final} == phases
 
 
+@pytest.mark.parametrize(
+    ("problems", "tasks"), [([], ["rolling", "watch", "change_topology"]), (["down"], ["change_topology", "rolling"])]
+)
+def test_slots_move_after_the_restarts_unless_the_cluster_needs_a_repair(problems: list[str], tasks: list[str]) -> None:
+    plan = make_plan(RESTART, preview={"steps": ["move"], "final_steps": ["move"]}, problems=problems)
+    assert list_tasks("redis_cluster", plan) == tasks
+
+
 def test_another_flavour_starts_with_snapshots() -> None:
     result = make_plan(RESTART, "valkey", node={"is_installed": False, "is_package_unit_enabled": True})
     installation = list_install_tasks("redis_cluster", result)

@@ -51,6 +51,8 @@ class Phase(BasePhase):
     SETTLE = "settle"
     FAIL_BACK = "fail_back"
 
+    #: If a plan has this watch, the topology changes after it, and not before the restarts.
+    WATCH_FIRST = "watch_first"
     RETIRE = "retire"
     SPREAD = "spread"
 

@@ -3,7 +3,7 @@
 """Plans the change of the whole cluster. Pure.
 
 Order: install, trial of live settings, snapshots, TLS switch, starts and reloads, topology, rolling restart, stop of
-former members, spread.
+former members, spread. Slots move after the restarts, unless these need a repair or a new instance first.
 No gate stands before starts and repairs, so that a run can end an outage.
 """
 
@@ -80,17 +80,21 @@ def plan_change(cluster: RedisCluster) -> Plan:
         *_plan_watch_of_reloads(instances, applied),
     ]
     retirements = list(_plan_retirements(cluster))
+    changes = []
     if params["mode"] == "cluster":
         rows = _describe_preview(preview) if is_known else [_REPAIR]
         if not rows and (steps or retirements or preview["errors"] or not is_healthy):
             rows = [_REPAIR]
         for row in rows:
             step = make_step(Phase.TOPOLOGY, get_coordinator(cluster).host, row, topology)
-            steps.append(replace(step, is_final=row.reason in preview["final_steps"]))
-    first_master = next((instance for instance in restarts if instance.state["is_master"]), None)
-    for instance in restarts:
-        is_trial = instance is first_master and bool(instance.validation["changes"])
-        steps += _plan_turn(cluster, instance, is_forced=is_forced, is_trial=is_trial)
+            changes.append(replace(step, is_final=row.reason in preview["final_steps"]))
+    turns = list(_plan_turns(cluster, restarts, is_forced=is_forced))
+    is_complete = is_healthy and not any(instance.action == "start" for instance in instances)
+    if turns and is_complete and any(step.is_final for step in changes):
+        restart = Step(Phase.RESTART, changes[0].host, "restart", subject="all")
+        steps += [*turns, plan_watch(restart, phase=Phase.WATCH_FIRST), *changes]
+    else:
+        steps += [*changes, *turns]
     steps += [*retirements, *_plan_spread(cluster, instances)]
     if steps:
         findings += ask_for_repairs(params)
@@ -369,6 +373,13 @@ def _describe_restart(cluster: RedisCluster, instance: PlannedInstance) -> Row:
     return Row(
         instance.name, "fail over, restart, fail back", instance.reason, _describe_effects(instance, "they reconnect")
     )
+
+
+def _plan_turns(cluster: RedisCluster, restarts: Sequence[PlannedInstance], *, is_forced: bool) -> Iterator[Step]:
+    first_master = next((instance for instance in restarts if instance.state["is_master"]), None)
+    for instance in restarts:
+        is_trial = instance is first_master and bool(instance.validation["changes"])
+        yield from _plan_turn(cluster, instance, is_forced=is_forced, is_trial=is_trial)
 
 
 def _plan_turn(cluster: RedisCluster, instance: PlannedInstance, *, is_forced: bool, is_trial: bool) -> Iterator[Step]:
