@@ -77,6 +77,8 @@ class StepResult(TypedDict, total=False):
     validation: Validation
     #: the objects that had to be written
     differing: list[str]
+    #: what a way back has left, for its last message
+    stays: list[str]
     secrets: Secrets
     #: makes the action hide_arguments hide this result
     has_secrets: bool
@@ -121,9 +123,7 @@ def take_node_back(module: NodeModule, node: LocalNode) -> StepResult:
 
 def take_objects_back(module: NodeModule, node: LocalNode) -> StepResult:
     """Give the cluster the objects that the run has replaced."""
-    if foreign := saved_objects.restore_objects(node.client, module.params["checkpoint"]):
-        module.warn(f"This was not taken back, because somebody else has changed it since: {', '.join(foreign)}")
-    return {"changed": True}
+    return {"changed": True, "stays": saved_objects.restore_objects(node.client, module.params["checkpoint"])}
 
 
 def discard_files(_module: NodeModule, node: LocalNode) -> StepResult:

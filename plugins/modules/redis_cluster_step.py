@@ -159,7 +159,7 @@ def restore_settings(module: NodeModule) -> None:
         local = LocalInstance(params["config"]["layout"], port)
         try:
             if names := undo.restore_settings(local, params["checkpoint"]):
-                stays.append(f"{', '.join(names)} of {local.unit}, because somebody else has changed that since")
+                stays.append(f"{', '.join(names)} of {local.unit}, because it was later changed outside of the run")
         except (HostError, CommandError, OSError) as error:
             # The next instance may be the one that refuses clients.
             errors.append(f"{local.unit}: {error}")

@@ -110,7 +110,7 @@ def compute_digest(path: str) -> str:
 
 
 def sort_files(checkpoint: Checkpoint) -> tuple[list[str], list[str]]:
-    """Return the files that the run has changed, and those that somebody else has. Raises OSError."""
+    """Return the files that the run has changed, and those that were changed outside of it. Raises OSError."""
     changed = []
     foreign = []
     for path, saved in checkpoint["files"].items():

@@ -77,7 +77,7 @@ class Difference(Summary):
     saved: dict[str, str]
     #: The files that the run has changed. Also those that a way back has restored, until it has ended.
     changed: list[str]
-    #: the files that somebody else has changed since
+    #: the files that were later changed outside of the run
     foreign: list[str]
     #: those that have the value of the run, and had another one
     kernel_settings: list[str]

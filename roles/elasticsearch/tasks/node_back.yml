@@ -2,11 +2,8 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Restore templates, repositories, policies and roles
-  steadfast.ha.elasticsearch_step:
-    config: "{{ __cluster_steps.restore_objects.config }}"
-    step: restore_objects
-    checkpoint: "{{ __cluster_plan.checkpoint }}"
+- name: Take the declared objects back
+  ansible.builtin.include_tasks: restore_objects.yml
   when: "'restore_objects' in __cluster_steps"
 
 - name: Make the node the master, in a turn of its own

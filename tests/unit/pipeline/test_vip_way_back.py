@@ -21,6 +21,7 @@ RELOAD, RESTART, START = (f"restore files, and {action}" for action in ("reload"
 def differ(action: str = "reload", *, before: Any = RUNNING, now: Any = RUNNING, **more: Any) -> Any:
     details = {"service_name": "daemon", "daemon_paths": ["/conf"], "action": action}
     details |= {key: more.pop(key, False) for key in ("must_agree", "is_upgrade")}
+    details["revoking_paths"] = more.pop("revoking_paths", [])
     units = {"former_units": {UNIT: before}, "units": {UNIT: now}}
     return {"details": details, "changed": ["/conf"], "kernel_settings": [], "is_undoing": False, **units, **more}
 
@@ -60,6 +61,15 @@ def test_the_last_node_that_serves_is_not_stopped() -> None:
     assert list_steps(plan(n1=differ(), lost=["n2"])) == [("n1", RELOAD)]
     assert list_steps(plan(n1=differ("restart"), lost=["n2"], ready=["n3"])) == [("n1", RESTART)]
     assert list_steps(plan(n1=differ(), lost=["n2"], has_outage=True, restarting=["n1"])) == [("n1", RESTART)]
+
+
+@pytest.mark.parametrize(("changed_on_n1", "restored"), [(["/conf", "/keys"], ["/conf"]), ([], ["/conf", "/keys"])])
+def test_a_key_returns_only_while_a_node_still_has_it(changed_on_n1: list[str], restored: list[str]) -> None:
+    way_back = plan(
+        n1=differ(changed=changed_on_n1, revoking_paths=["/keys"]),
+        n2=differ(changed=["/conf", "/keys"], revoking_paths=["/keys"]),
+    )
+    assert way_back.steps[0].arguments["paths"] == restored
 
 
 def test_a_new_member_stops_and_a_crashed_one_starts() -> None:

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Optional, TypedDict, cast
 
-from ...checkpoint.types import Restore
+from ...checkpoint.types import Difference, Restore
 from ..plan import Step, Turn
 from ..planning.vip_steps import plan_load
 from ..planning.vips import Held
@@ -29,6 +29,8 @@ class Details(TypedDict):
     must_agree: bool
     #: whether the run installs another version of the daemon
     is_upgrade: bool
+    #: the files that lose a secret by the run
+    revoking_paths: list[str]
 
 
 def merge_details(earlier: Details, later: Details) -> Details:
@@ -40,6 +42,7 @@ def merge_details(earlier: Details, later: Details) -> Details:
         action=max(earlier["action"], later["action"], key=actions.index),
         must_agree=earlier["must_agree"] or later["must_agree"],
         is_upgrade=earlier["is_upgrade"] or later["is_upgrade"],
+        revoking_paths=sorted({*earlier["revoking_paths"], *later["revoking_paths"]}),
     )
 
 
@@ -69,6 +72,7 @@ def plan_way_back(
 
     ``ready`` are the nodes that could take over now. Those in ``restarting`` restart where a reload would do.
     """
+    situation = _keep_revocations(situation)
     nodes = sorted(
         (_describe_node(situation, host, restarts=host in restarting) for host in situation.differences),
         key=lambda node: bool(held[node.host]),
@@ -102,6 +106,19 @@ def plan_way_back(
         steps += turn
         standbys = standbys | {node.host} if node.was_running else standbys - {node.host}
     return WayBack(sorted(steps, key=lambda step: bool(step.turn)), left)
+
+
+def _keep_revocations(situation: Situation[Any, Any]) -> Situation[Any, Any]:
+    """A secret that no node has any longer is revoked, so its file does not go back."""
+    paths = {host: cast(Details, entry["details"])["revoking_paths"] for host, entry in situation.differences.items()}
+    if situation.lost or not all(set(paths[host]) <= set(situation.differences[host]["changed"]) for host in paths):
+        return situation
+    revoked = {path for own_paths in paths.values() for path in own_paths}
+    differences: dict[str, Difference] = {
+        host: {**difference, "changed": [path for path in difference["changed"] if path not in revoked]}
+        for host, difference in situation.differences.items()
+    }
+    return replace(situation, differences=differences)
 
 
 def _describe_node(situation: Situation[Any, Any], host: str, *, restarts: bool) -> _Node:

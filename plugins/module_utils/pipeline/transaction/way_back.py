@@ -50,4 +50,4 @@ def describe_foreign(differences: Mapping[str, Difference]) -> Iterator[str]:
     """Yield a sentence for each host with files that the way back does not replace."""
     for host, difference in differences.items():
         if difference["foreign"]:
-            yield f"{host}: {', '.join(difference['foreign'])}, because somebody else has changed it since"
+            yield f"{host}: {', '.join(difference['foreign'])}, because it was later changed outside of the run"

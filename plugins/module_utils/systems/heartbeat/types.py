@@ -372,6 +372,8 @@ class Validation(CommonValidation):
     split_brain_risks: list[str]
     #: seconds after the change in which the node looks healthy although it is wrong
     trial_s: int
+    #: whether authkeys loses a key
+    revokes_key: bool
     #: the addresses of the ucast lines, if the node will send to none of those that it sends to now
     new_targets: list[str]
     #: nodes that the new configuration no longer has -> their state, as this daemon sees it

@@ -194,14 +194,14 @@ class FakeApi:
             self.objects[path] = {**password, **body}
 
 
-def test_objects_come_back_but_no_password_and_nothing_of_somebody_else(
+def test_objects_come_back_but_no_password_and_no_change_from_outside(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(store, "DIRECTORY", str(tmp_path / "checkpoints"))
     monkeypatch.setattr(security, "_can_log_in", lambda *_arguments: False)
     save_state(lambda _command: (0, "", ""), "a", Change(id="1", hosts=[], since="", notes={}), Scope())
     roles = {f"/_security/role/{name}": {"cluster": ["monitor"]} for name in ("changed", "removed", "foreign")}
-    users = {f"/_security/user/{name}": {"roles": ["a"], "password": "old"} for name in ("shop", "leaves")}
+    users = {f"/_security/user/{name}": {"roles": ["a"], "password": "old"} for name in ("shop", "leaves", "off")}
     api: Any = FakeApi({**roles, **users})
     wider = {"cluster": ["all"]}
     bodies = {"changed": wider, "removed": {}, "foreign": wider, "new": wider}
@@ -211,13 +211,17 @@ def test_objects_come_back_but_no_password_and_nothing_of_somebody_else(
         {"kind": "user", "name": name, "body": body} for name, body in (("shop", user), ("more", user), ("leaves", {}))
     ]
 
-    assert len(write_objects(api, rows, "a")) == 6
+    rows.append({"kind": "user", "name": "off", "body": {**user, "enabled": False}})
+
+    assert len(write_objects(api, rows, "a")) == 7
     assert api.objects["/_security/user/shop"]["password"] == "old"
     api.objects["/_security/user/shop"]["password"] = "new"
     del api.objects["/_security/user/leaves"]
     api.objects["/_security/role/foreign"] = {"cluster": ["manage"]}
 
-    assert restore_objects(api, "a") == ["security role foreign"]
+    stays = [text.partition(",")[0] for text in restore_objects(api, "a")]
+    assert stays == ["the user off", "the security role foreign"]
+    assert api.objects.pop("/_security/user/off")["enabled"] is False
     now = {path.rpartition("/")[2]: body for path, body in api.objects.items()}
     assert {name: body.get("cluster") or (body["roles"], body["password"]) for name, body in now.items()} == {
         "changed": ["monitor"],

@@ -301,6 +301,11 @@ def test_split_brain_risks_of_key_and_link_changes(old: Any, new: Any, hazards: 
     assert not any("secret" in sentence for sentence in found)
 
 
+def test_a_key_is_revoked_when_its_secret_leaves_the_file() -> None:
+    one, both = make_configuration(ETH0, 1, (1, "secretx")), make_configuration(ETH0, 1, (1, "secretx"), (2, "secrety"))
+    assert [changes.revokes_key(one, both), changes.revokes_key(both, one)] == [False, True]
+
+
 def test_the_revision_tells_units_and_daemons_apart() -> None:
     unit = "[Service]\nRestart=always\n"
     told = {parse_revision(add_revision(text, sha)) for text in (unit, unit + "x") for sha in ("1", "2")}

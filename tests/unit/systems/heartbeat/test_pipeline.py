@@ -214,6 +214,12 @@ def test_nodes_that_would_not_hear_each_other_are_not_changed_in_turn() -> None:
     assert list_tasks("heartbeat", pair.plan(acceptance=consent("split-during-change"))) == ["change_all"]
 
 
+def test_the_plan_marks_a_revoked_key() -> None:
+    pair = Pair()
+    pair.validations["n1"] = {"action": "reload", "reasons": ["authkeys differs"], "revokes_key": True}
+    assert pair.plan().rows[-1].action == "revoke the former key (cannot be undone)"
+
+
 def test_the_only_node_that_serves_is_not_restarted() -> None:
     pair = Pair()
     pair.validations["n1"] = RESTART

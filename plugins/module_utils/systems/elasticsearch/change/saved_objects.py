@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Writes the declared objects so that they can be taken back, and takes them back.
 
-No password is ever taken back. So a new user stays, and a removed one does not return.
+No password is ever taken back. So a new user stays, and a removed or disabled one does not return.
 """
 
 from __future__ import annotations
@@ -50,19 +50,22 @@ def write_objects(client: Client, rows: Sequence[ApiObject], checkpoint: str) ->
 
 
 def restore_objects(client: Client, checkpoint: str) -> list[str]:
-    """Take back the objects that are as the run has left them, the last one first. Return the names of the others."""
-    foreign = []
+    """Take back the objects that are as the run has left them, the last one first. Return why others stay."""
+    stays = []
     for entry in reversed(_read_entries(checkpoint)):
         kind, name, former = entry["kind"], entry["name"], entry["former"]
         present = _read_object(client, kind, name)
         if _is_same(present, former) or (kind == "user" and present is None):
             continue
         if not any(_is_same(present, body) for body in entry["written"]):
-            foreign.append(f"{kind.replace('_', ' ')} {name}")
+            stays.append(f"the {kind.replace('_', ' ')} {name}, because it was later changed outside of the run")
+            continue
+        if kind == "user" and present and not present["enabled"]:
+            stays.append(f"the user {name}, because its login is disabled")
             continue
         path = get_user_path(name) if kind == "user" else get_path(kind, name)
         client.call("DELETE" if former is None else "PUT", path, former, extra_timeout_s=60)
-    return foreign
+    return stays
 
 
 def _read_entries(checkpoint: str) -> list[SavedObject]:

@@ -69,7 +69,7 @@ class _Planner:
             return WayBack(list(self._plan_allocation()), dict.fromkeys(self._list_staying_hosts(), reason))
         for host in self._changed:
             if self._differences[host]["foreign"]:
-                self._left[host] = "its former files may not fit those that somebody else has changed"
+                self._left[host] = "its former files may not fit those that were changed outside of the run"
         hosts = [host for host in self._changed if host not in self._left]
         must_agree = any(self._details[host]["must_agree"] for host in hosts)
         inside = [host for host in hosts if self._get_name(host) and not must_agree]

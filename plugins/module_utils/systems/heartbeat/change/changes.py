@@ -31,6 +31,11 @@ def find_split_brain_risks(old: Configuration, new: Configuration) -> list[str]:
     return [*_check_keys(old.keyring, new.keyring), *_check_links(old, new)]
 
 
+def revokes_key(old: Configuration, new: Configuration) -> bool:
+    """Return whether the new authkeys lacks a secret of the old one."""
+    return not {key.secret for key in old.keyring.keys} <= {key.secret for key in new.keyring.keys}
+
+
 def compute_trial_s(old: Configuration, new: Configuration) -> int:
     """Return the seconds in which a node looks healthy although a changed check, link, timer or service is wrong."""
     before, after = old.settings, new.settings

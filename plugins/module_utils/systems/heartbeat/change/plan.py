@@ -11,7 +11,7 @@ from typing import Optional, TypedDict
 from ....catalogue.finding import Finding
 from ....pipeline import endings
 from ....pipeline.errors import group_by_message, shorten_reasons
-from ....pipeline.phases import FormerMember
+from ....pipeline.phases import FormerMember, SharedPhase
 from ....pipeline.plan import Plan, Step, Turn
 from ....pipeline.planning import vips
 from ....pipeline.planning.vip_steps import plan_removal
@@ -60,6 +60,9 @@ def plan_change(cluster: HeartbeatCluster) -> Plan:
             steps += plan_files(node, _build_write_step(cluster, node, turn=None))
         else:
             steps += _plan_turn(cluster, node)
+    if revoking := [node.host for node in nodes if node.validation["revokes_key"]]:
+        action, reason = "revoke the former key", "no node accepts it when all have their new authkeys"
+        steps.append(Step(SharedPhase.UNCHANGED, revoking[0], action, reason, subject="all", is_final=True))
     for node in nodes:
         steps += plan_metrics(node)
     if splits:

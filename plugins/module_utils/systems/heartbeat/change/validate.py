@@ -44,6 +44,7 @@ from .changes import (
     find_split_brain_risks,
     find_starting_services,
     list_new_targets,
+    revokes_key,
 )
 from .migration.validate import add_migration
 
@@ -166,6 +167,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         "metrics_reasons": metrics_reasons,
         "stale_metrics": support.find_stale_metrics(config),
         "split_brain_risks": find_split_brain_risks(*changes) if changes else [],
+        "revokes_key": bool(changes and revokes_key(*changes)),
         "trial_s": compute_trial_s(*changes) if changes else 0,
         "new_targets": list_new_targets(*changes) if changes else [],
         "former_members": _find_former_members(*changes, status) if changes else {},

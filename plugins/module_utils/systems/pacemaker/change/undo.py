@@ -62,7 +62,7 @@ def undo_pushes(cli: Cli, adopted: Collection[str], timeout_s: int) -> list[str]
             for name in stuck
         ),
         *(f"the resource {name}, because it ran before the change" for name in staying if name not in stuck),
-        *(f"{name} in the CIB, because somebody else has changed or used it since" for name in reversal.foreign),
+        *(f"{name} in the CIB, because it was later changed or used outside of the run" for name in reversal.foreign),
         *(f"the new secret of {name}, because the former one may be revoked" for name in reversal.with_new_secrets),
     ]
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Takes pushes out of a CIB again, object by object. What somebody else has changed since stays.
+"""Takes pushes out of a CIB again, object by object. What was later changed outside of the run stays.
 
 An object is a property, an attribute of a node, a resource without its members, or an entry such as a constraint.
 """
@@ -37,7 +37,7 @@ class Reversal(NamedTuple):
     """The CIB after the way back. Each list has names of objects."""
 
     cib: Element
-    #: They stay, because somebody else has changed them, or something that needs them.
+    #: They stay, because they or something that needs them was changed outside of the run.
     foreign: list[str]
     #: They keep a new secret.
     with_new_secrets: list[str]
@@ -128,7 +128,7 @@ def _revert_push(objects: _Objects, before: _Objects, after: _Objects) -> _Objec
     for parent in {entry.parent for entry in objects.values()}:
         siblings = [key for key, entry in objects.items() if entry.parent == parent and after.get(key) == entry]
         if siblings != [key for key in after if key in siblings]:
-            # Somebody else has sorted them.
+            # They were sorted outside of the run.
             places = iter(siblings)
             order = [next(places) if key in siblings else key for key in order]
     return {key: result[key] for key in order if key in result}
@@ -153,7 +153,7 @@ def _keep_needed(objects: _Objects, present: _Objects) -> None:
 
 
 def _drop_incomplete(objects: _Objects, former_names: Collection[str]) -> None:
-    """Remove each object that needs one which somebody else has removed."""
+    """Remove each object that needs one which was removed outside of the run."""
     while True:
         missing = set(former_names) - {name for _tag, name in objects}
         incomplete = [

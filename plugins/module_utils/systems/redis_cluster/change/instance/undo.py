@@ -25,7 +25,7 @@ _FAILOVER_S = 6
 
 
 def restore_settings(local: LocalInstance, checkpoint: str) -> list[str]:
-    """Give a running instance its former settings. Return the directives that somebody else has changed since."""
+    """Give a running instance its former settings. Return the directives that were changed outside of the run."""
     saved = SavedInstance(checkpoint, local.port).read_settings()
     with local.connect() as client:
         current = read_settings(client).values
