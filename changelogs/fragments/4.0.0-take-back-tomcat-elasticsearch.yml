@@ -13,8 +13,8 @@ breaking_changes:
   - >-
     tomcat - other access rules for a site that serves need ``-e ha_accept=shuts-out-clients``. A port without a mounted page that ends needs ``service-ends``.
   - >-
-    elasticsearch - another HTTP port, fewer addresses, a switch of TLS for HTTP, a certificate with fewer names, and a new password in ``elasticsearch_users``
-    need ``-e ha_accept=shuts-out-clients``.
+    elasticsearch - another HTTP port, fewer addresses, a switch of TLS for HTTP, a certificate with fewer names, a new password in ``elasticsearch_users``,
+    and fewer rights for a user or a role need ``-e ha_accept=shuts-out-clients``.
   - >-
     tomcat, elasticsearch - in a first run, in a run on a cluster that serves no client, and in ``tomcat_rotate``, a node that fails keeps its new files.
     So does an Elasticsearch node that fails in an upgrade.

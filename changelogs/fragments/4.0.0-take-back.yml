@@ -10,7 +10,7 @@ major_changes:
 breaking_changes:
   - >-
     all systems - a failed change no longer stays in force. If a later role of your play completes it, set ``ha_keep_failed_change`` to true.
-    If your service needs more than a few seconds to answer after a move, raise ``SYSTEM_settle_timeout`` by that time.
+    If a right change is taken back because your service is slow, raise ``SYSTEM_settle_timeout``.
   - all systems - verify fails with ``unfinished-change`` after an interrupted run. Run the playbook of the system again.
   - >-
     all systems - a firewall change that admits fewer sources to the port of a running service needs consent. Add
