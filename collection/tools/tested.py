@@ -16,24 +16,26 @@ from results import Result, read_release_results, read_version
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / "docs" / "tested.md"
 TEMPLATE = Path(__file__).with_name("tested.md.j2")
-#: a column of the first table -> the kinds of stages that count for it
-COLUMNS = {
+#: a row of the first table -> the kinds of stages that count for it. The page names the first kind as its command.
+ROWS = {
     "first example": ("example",),
     "core scenario": ("core", "oldest", "newest"),
     "long list": ("long", "other-debian"),
     "verbs": ("verbs",),
     "fault matrix": ("matrix",),
+    "harmful changes": ("harm",),
     "adoption": ("estates",),
     "upgrade from the last release": ("upgrade",),
     "stand-in for EL 9": ("el9",),
     "stand-in for Ubuntu": ("ubuntu",),
 }
-#: how the name of a single test begins -> its column. The first that fits counts.
-PART_COLUMNS = {
+#: how the name of a single test begins -> its row. The first that fits counts.
+PART_ROWS = {
     "tests/examples/test_verbs": "verbs",
     "tests/examples/": "first example",
     "molecule/": "long list",
     "tests/matrix/": "fault matrix",
+    "tests/harm/": "harmful changes",
     "tests/estates/": "adoption",
     "tests/upgrade/": "upgrade from the last release",
 }
@@ -78,14 +80,14 @@ def list_runs(results: Sequence[Result]) -> list[Run]:
 
 
 def _find_cells_with_failed_parts(results: Sequence[Result]) -> set[tuple[str, str]]:
-    """Return the system and the column of each single test that has failed."""
+    """Return the system and the row of each single test that has failed."""
     cells: set[tuple[str, str]] = set()
     for result in results:
-        columns = [column for prefix, column in PART_COLUMNS.items() if result.test.startswith(prefix)]
-        if result.verdict == "failed" and columns:
+        titles = [title for prefix, title in PART_ROWS.items() if result.test.startswith(prefix)]
+        if result.verdict == "failed" and titles:
             file_and_parameters = name_systems(re.sub(r"::\w+", "", result.test))
             systems = [system for system in SYSTEMS if system.removesuffix("_cluster") in file_and_parameters]
-            cells.update((system, columns[0]) for system in systems)
+            cells.update((system, titles[0]) for system in systems)
     return cells
 
 
@@ -93,19 +95,19 @@ def format_overview(results: Sequence[Result]) -> str:
     """Return a table with the result of each kind of test, for each system."""
     failed_cells = _find_cells_with_failed_parts(results)
     rows = []
-    for system, title in SYSTEMS.items():
-        row = [title]
-        for column, kinds in COLUMNS.items():
+    for title, kinds in ROWS.items():
+        row = [title, f"`{kinds[0]}-SYSTEM`"]
+        for system in SYSTEMS:
             stages = {f"{kind}-{system}" for kind in kinds}
             verdicts = {
                 result.verdict for result in results if result.test.split()[0].removesuffix("_mod_jk") in stages
             }
-            if (system, column) in failed_cells or "failed" in verdicts:
+            if (system, title) in failed_cells or "failed" in verdicts:
                 row.append("**failed**")
             else:
                 row.append("passed" if verdicts else "not run")
         rows.append(row)
-    return _format_table(["system", *COLUMNS], rows)
+    return _format_table(["test", "stage", *SYSTEMS.values()], rows)
 
 
 def _format_table(header: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
@@ -116,7 +118,7 @@ def render_page(results: Sequence[Result], version: str) -> str:
     """Return the page for one version of the collection."""
     results = [result for result in results if result.details["collection"] == version]
     rows = [(SYSTEMS[run.system], run.version, run.distribution, run.ansible_core) for run in list_runs(results)]
-    runs = _format_table(["system", "its version", "distribution", "ansible-core"], rows)
+    runs = _format_table(["system", "its version", "distribution", "ansible-core"], rows) if rows else ""
     template = jinja2.Template(TEMPLATE.read_text(encoding="utf-8"), trim_blocks=True, undefined=jinja2.StrictUndefined)
     return str(template.render(version=version, overview=format_overview(results), runs=runs))
 

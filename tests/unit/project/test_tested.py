@@ -15,15 +15,28 @@ from results import Result, read_release_results
 RUNS = tested.list_runs(read_release_results())
 
 
+def read_overview(text: str) -> dict[tuple[str, str], str]:
+    """Return the verdicts of the only table in a text, by test and system."""
+    header, _line, *rows = (line.strip("| ").split(" | ") for line in text.splitlines() if line.startswith("|"))
+    return {(row[0], system): verdict for row in rows for system, verdict in zip(header[2:], row[2:])}
+
+
 def test_the_page_has_only_the_results_of_this_version() -> None:
     lines = [
         ("verbs-tomcat", "passed", "1.0.0"),
         ("long-tomcat_mod_jk", "passed", "1.1.0"),
         ("matrix-tomcat", "failed", "1.1.0"),
+        ("harm-tomcat", "passed", "1.1.0"),
     ]
     results = [Result("c", test, verdict, details={"collection": ours}) for test, verdict, ours in lines]
     page = tested.render_page(results, "1.1.0")
-    assert "| Tomcat with mod_jk | not run | not run | passed | not run | **failed** | not run |" in page
+    cells = read_overview(page)
+    assert len(cells) == len(tested.ROWS) * len(tested.SYSTEMS)
+    assert {cell: verdict for cell, verdict in cells.items() if verdict != "not run"} == {
+        ("long list", "Tomcat with mod_jk"): "passed",
+        ("fault matrix", "Tomcat with mod_jk"): "**failed**",
+        ("harmful changes", "Tomcat with mod_jk"): "passed",
+    }
 
 
 def test_a_scenario_that_has_passed_names_its_versions() -> None:
@@ -75,18 +88,18 @@ def test_the_oldest_ansible_of_the_tests_is_the_one_that_is_required(project: Pa
 
 
 @pytest.mark.parametrize(
-    ("part", "column"),
+    ("part", "row"),
     [
-        ("tests/examples/test_first_run.py::test_it[tomcat]", 1),
-        ("molecule/tomcat_single_host/test_long_list.py::test_beside_keepalived", 3),
-        ("tests/examples/test_verbs_maintain.py::test_beside_keepalived[tomcat]", 4),
-        ("tests/matrix/test_cells.py::test_it[tomcat/power/idle]", 5),
-        ("tests/estates/test_tomcat.py::test_it", 6),
+        ("tests/examples/test_first_run.py::test_it[tomcat]", "first example"),
+        ("molecule/tomcat_single_host/test_long_list.py::test_beside_keepalived", "long list"),
+        ("tests/examples/test_verbs_maintain.py::test_beside_keepalived[tomcat]", "verbs"),
+        ("tests/matrix/test_cells.py::test_it[tomcat/power/idle]", "fault matrix"),
+        ("tests/harm/test_changes.py::test_it[tomcat-broken_archive]", "harmful changes"),
+        ("tests/estates/test_tomcat.py::test_it", "adoption"),
     ],
 )
 @pytest.mark.parametrize("verdict", ["failed", "passed"])
-def test_the_overview_shows_a_failed_part(part: str, column: int, verdict: str) -> None:
+def test_the_overview_shows_a_failed_part(part: str, row: str, verdict: str) -> None:
     overview = tested.format_overview([Result("c", part, verdict)])
-    rows = [line.strip("| ").split(" | ") for line in overview.splitlines()]
-    failed = [(row[0], number) for row in rows for number, cell in enumerate(row) if cell == "**failed**"]
-    assert failed == ([("Tomcat with mod_jk", column)] if verdict == "failed" else [])
+    failed = [cell for cell, text in read_overview(overview).items() if text == "**failed**"]
+    assert failed == ([(row, "Tomcat with mod_jk")] if verdict == "failed" else [])
