@@ -42,7 +42,7 @@ LIMITS: Sequence[Limit] = (
     Limit(
         "elasticsearch",
         ("disk/serving", "disk/idle"),
-        "If the disk of a primary shard fills up during a write, Elasticsearch can take the healthy replica for stale "
+        "If the disk of a primary shard fills up during a write, Elasticsearch can mark the healthy replica as stale "
         "([elasticsearch#101180](https://github.com/elastic/elasticsearch/issues/101180)). That happens in some runs, "
         "and no setting prevents it.",
         "disk",

@@ -20,6 +20,11 @@ from .records import RECORDS, Record, Step, load_records
 PAGE = ROOT / "docs/drills/matrix.md"
 README = ROOT / "README.md"
 _SUMMARY_HEAD = "| outage of the serving node | planned stop | power loss |\n| --- | --- | --- |\n"
+#: a system -> the first day on which its first example ran with a new default, and that default
+_NEW_DEFAULTS = {
+    "keepalived": ("2027-01-06", "`arp_check`"),
+    "tomcat": ("2027-01-06", "the encryption of sessions, and without the restart of a Tomcat that was cut off"),
+}
 
 
 def format_result(cell: Cell, record: Record | None) -> str:
@@ -52,6 +57,20 @@ def format_range(cell: Cell, records: Mapping[str, Record], *, has_budget: bool 
     text = f"{ends} s ({budget_ms / 1000:.1f})" if has_budget else f"{ends} s"
     at_end_ms = max((step["outage_ms"] for _run, record in runs for step in record["steps"][1:]), default=0)
     return f"{text}; at its end up to {at_end_ms / 1000:.1f} s" if at_end_ms and not cell.is_loaded else text
+
+
+def describe_outdated(system: str, records: Mapping[str, Record]) -> str:
+    """Return a note on the records that are older than the present first example, or '' if there is none."""
+    if system not in _NEW_DEFAULTS:
+        return ""
+    first_day, default = _NEW_DEFAULTS[system]
+    count = sum(record["date"] < first_day for record in records.values())
+    if not count:
+        return ""
+    return (
+        f"**Of the {len(records)} measurements of this system, here and under load, {count} ran with other defaults "
+        f"than the example has**: without {default}."
+    )
 
 
 def _describe_load(cell: Cell, records: Mapping[str, Record]) -> tuple[object, ...]:
@@ -125,6 +144,7 @@ def _describe_table(system: System, records: Mapping[str, Record]) -> dict[str, 
     return {
         "title": system.title,
         "page": EXAMPLES[system.name][0].removeprefix("docs/"),
+        "outdated": describe_outdated(system.name, records),
         "rows": [
             (fault.title, fault.name, *(format_cell(f"{fault.name}/{node}") for node in (SERVING, IDLE)))
             for fault in system.faults
