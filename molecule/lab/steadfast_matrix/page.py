@@ -20,8 +20,11 @@ from .records import RECORDS, Record, Step, load_records
 PAGE = ROOT / "docs/drills/matrix.md"
 README = ROOT / "README.md"
 _SUMMARY_HEAD = "| outage of the serving node | planned stop | power loss |\n| --- | --- | --- |\n"
-#: a system -> the first day on which its first example ran with a new default, and that default
-_NEW_DEFAULTS = {
+#: a system -> the day of the last change of its first example or its defaults, and what that change has added
+_ADDITIONS = {
+    "heartbeat": ("2027-01-01", "the health check"),
+    "pacemaker": ("2027-01-01", "the health check"),
+    "elasticsearch": ("2027-01-01", "a login and TLS"),
     "keepalived": ("2027-01-06", "`arp_check`"),
     "tomcat": ("2027-01-06", "the encryption of sessions, and without the restart of a Tomcat that was cut off"),
 }
@@ -61,15 +64,16 @@ def format_range(cell: Cell, records: Mapping[str, Record], *, has_budget: bool 
 
 def describe_outdated(system: str, records: Mapping[str, Record]) -> str:
     """Return a note on the records that are older than the present first example, or '' if there is none."""
-    if system not in _NEW_DEFAULTS:
+    if system not in _ADDITIONS:
         return ""
-    first_day, default = _NEW_DEFAULTS[system]
-    count = sum(record["date"] < first_day for record in records.values())
+    day, addition = _ADDITIONS[system]
+    count = sum(record["date"] < day for record in records.values())
     if not count:
         return ""
+    share = f"All {count}" if count == len(records) else f"At least {count} of the {len(records)}"
     return (
-        f"**Of the {len(records)} measurements of this system, here and under load, {count} ran with other defaults "
-        f"than the example has**: without {default}."
+        f"**{share} measurements of this system are from an earlier form of the example"
+        f"**, without {addition}. This count includes the runs under load."
     )
 
 

@@ -141,11 +141,9 @@ def test_the_page_counts_the_records_that_are_older_than_the_example() -> None:
     record = load_records(RECORDS, "keepalived")["power/serving"]
     old, new = record.copy(), record.copy()
     old["date"], new["date"] = "2027-01-05", "2027-01-06"
-    assert "the 2 measurements of this system, here and under load, 1 ran" in describe_outdated(
-        "keepalived", {"old": old, "new": new}
-    )
+    assert "At least 1 of the 2 measurements" in describe_outdated("keepalived", {"old": old, "new": new})
     assert describe_outdated("keepalived", {"new": new}) == ""
-    assert describe_outdated("pacemaker", {"old": old}) == ""
+    assert describe_outdated("redis_cluster", {"old": old}) == ""
 
 
 def test_the_page_is_what_the_records_say() -> None:
