@@ -25,8 +25,8 @@ _HEAD = f"""\
 # Configuration files
 
 A node reads three files in `/etc/ha.d`: `ha.cf` (the cluster), `authkeys` (its key) and `haresources` (what it keeps
-alive). Their format is that of Linux-HA heartbeat 3.0.6; what is different here is said at each directive and collected
-in [differences.md](differences.md).
+alive). They have the format of Linux-HA heartbeat 3.0.6. The table says for each directive what is different here, and
+[differences.md](differences.md) has the differences in behaviour.
 
 ```
 hbctl check --config-dir DIR     # are the files valid?
@@ -34,7 +34,8 @@ hbctl check --live               # do they also fit this machine?
 ```
 
 `check` prints every error of all three files as `file:line:column: error: …` on standard error, with the nearest valid
-word, and exits with 6 if there is one, as the C daemon does; else with 0. Without `--live`, a missing interface or a
+word. It exits with 6 if there is an error, as the C daemon does, and otherwise with 0.
+Without `--live`, a missing interface or a
 node name that is not this machine's is only a warning. With `--live` these are errors, and so are a service that this
 machine does not have, a VIP that the operating system configures statically as well, a VIP without mask and interface
 outside every local network, a `respawn` client that cannot run, and `ucast` lines that only reach the node itself.
@@ -47,11 +48,11 @@ same checks as `check --live`; a reload with an error changes nothing.
 * One directive per line: its name, then its values, separated by blanks or tabs; for most directives a comma separates
   too. Names are case-sensitive. Lines are at most {MAX_LINE_BYTES} bytes long.
 * `#` starts a comment anywhere in a line. Comments may be in any language and encoding; CRLF line ends are fine. A
-  `//comment` behind a value, as tutorials annotate their lines, is taken for one with a warning, except after a command
-  (`respawn`); at the beginning of a line it is an error. No-break blanks and full-width characters, which come along
-  when text is copied from a web page, are errors that name them.
-* When a directive that takes one value is given more, or again, the last value counts (with a warning). A directive
-  without a value is ignored (with a warning).
+  `//comment` behind a value, as tutorials annotate their lines, counts as a comment, with a warning. After a command
+  (`respawn`) it does not count as a comment, and at the beginning of a line it is an error. Text that is copied from
+  a web page may have no-break blanks or full-width characters. These are errors, and the message names the character.
+* When a directive that takes one value gets several values, or is repeated, the last value counts (with a
+  warning). A directive without a value is ignored (with a warning).
 * *Time*: a number, with a fraction if you like. Without a unit it means seconds; `ms` milliseconds; `us` microseconds.
   `1s` is an error, as in Linux-HA. Times are rounded to whole milliseconds.
 * *Boolean*: true, on, yes, y, 1 or false, off, no, n, 0, in any case.
@@ -104,9 +105,9 @@ node2  IPaddr2::10.0.0.10/24/eth0  Filesystem::/dev/drbd0::/data::ext4  \\
 ```
 
 * One line per group: the node that prefers it, then its resources in start order; they stop in reverse order. The
-  first resource is the group's key and must be unique. `#` starts a comment anywhere, `//` behind another
-  word does with a warning; a line that ends in `\\` goes on in the next. The file is the same on all nodes and may be
-  empty.
+  first resource is the group's key and must be unique. `#` starts a comment anywhere, and `//` behind another
+  word starts a comment with a warning. A line that ends in `\\` goes on in the next line. The file is the same on
+  all nodes and may be empty.
 * An address is written bare or with one of {_AGENTS} before it:
   `IP/MASK/INTERFACE/BROADCAST`, everything after the IP optional. The mask is a prefix length or dotted; the third part
   is the broadcast address if it begins with a digit. IPv6 addresses are accepted in every form. The daemon configures
@@ -114,7 +115,7 @@ node2  IPaddr2::10.0.0.10/24/eth0  Filesystem::/dev/drbd0::/data::ext4  \\
 * Anything else is a service, with arguments as `NAME::ARGUMENT::ARGUMENT`. It is looked for as
   `/etc/ha.d/resource.d/NAME`, then as the systemd unit `NAME.service`, then as `{INIT_D}/NAME`. Scripts must be
   executable.
-  `ocf:PROVIDER:TYPE` (in `{OCF_ROOT}`), `systemd:UNIT` and `lsb:SCRIPT` name one of them outright.
+  `ocf:PROVIDER:TYPE` (in `{OCF_ROOT}`), `systemd:UNIT` and `lsb:SCRIPT` name the kind explicitly.
   `Filesystem` and the C package's other scripts [work without it](linux-ha-tools.md#resources).
 * The init script wins over the unit if the service has arguments, or if the unit only groups other units (Debian's
   `postgresql.service`). If systemd has generated the unit from the script, the script is called and passes `start` and
