@@ -20,14 +20,6 @@ from .records import RECORDS, Record, Step, load_records
 PAGE = ROOT / "docs/drills/matrix.md"
 README = ROOT / "README.md"
 _SUMMARY_HEAD = "| outage of the serving node | planned stop | power loss |\n| --- | --- | --- |\n"
-#: a system -> the day of the last change of its first example or its defaults, and what that change has added
-_ADDITIONS = {
-    "heartbeat": ("2027-01-01", "the health check"),
-    "pacemaker": ("2027-01-01", "the health check"),
-    "elasticsearch": ("2027-01-01", "a login and TLS"),
-    "keepalived": ("2027-01-06", "`arp_check`"),
-    "tomcat": ("2027-01-06", "the encryption of sessions, and without the restart of a Tomcat that was cut off"),
-}
 
 
 def format_result(cell: Cell, record: Record | None) -> str:
@@ -60,21 +52,6 @@ def format_range(cell: Cell, records: Mapping[str, Record], *, has_budget: bool 
     text = f"{ends} s ({budget_ms / 1000:.1f})" if has_budget else f"{ends} s"
     at_end_ms = max((step["outage_ms"] for _run, record in runs for step in record["steps"][1:]), default=0)
     return f"{text}; at its end up to {at_end_ms / 1000:.1f} s" if at_end_ms and not cell.is_loaded else text
-
-
-def describe_outdated(system: str, records: Mapping[str, Record]) -> str:
-    """Return a note on the records that are older than the present first example, or '' if there is none."""
-    if system not in _ADDITIONS:
-        return ""
-    day, addition = _ADDITIONS[system]
-    count = sum(record["date"] < day for record in records.values())
-    if not count:
-        return ""
-    share = f"All {count}" if count == len(records) else f"At least {count} of the {len(records)}"
-    return (
-        f"**{share} measurements of this system are from an earlier form of the example"
-        f"**, without {addition}. This count includes the runs under load."
-    )
 
 
 def _describe_load(cell: Cell, records: Mapping[str, Record]) -> tuple[object, ...]:
@@ -148,7 +125,6 @@ def _describe_table(system: System, records: Mapping[str, Record]) -> dict[str, 
     return {
         "title": system.title,
         "page": EXAMPLES[system.name][0].removeprefix("docs/"),
-        "outdated": describe_outdated(system.name, records),
         "rows": [
             (fault.title, fault.name, *(format_cell(f"{fault.name}/{node}") for node in (SERVING, IDLE)))
             for fault in system.faults

@@ -14,15 +14,7 @@ from steadfast_matrix.cells import IDLE, SYSTEMS, list_cells, list_loaded_cells
 from steadfast_matrix.cluster import SharedCluster, make_example
 from steadfast_matrix.judge import list_failures
 from steadfast_matrix.limits import LIMITS, Limit, find_limit, list_all_cells
-from steadfast_matrix.page import (
-    PAGE,
-    README,
-    describe_outdated,
-    format_range,
-    format_result,
-    render_page,
-    render_readme,
-)
+from steadfast_matrix.page import PAGE, README, format_range, format_result, render_page, render_readme
 from steadfast_matrix.play import _list_arguments
 from steadfast_matrix.records import RECORDS, Record, Step, load_records, save_record
 from steadfast_matrix.watch import read_holdings
@@ -135,15 +127,6 @@ def test_loopback_is_no_holding() -> None:
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_each_record_belongs_to_a_cell(system: str) -> None:
     assert set(load_records(RECORDS, system)) <= {cell.name for cell in list_all_cells(SYSTEMS[system])}
-
-
-def test_the_page_counts_the_records_that_are_older_than_the_example() -> None:
-    record = load_records(RECORDS, "keepalived")["power/serving"]
-    old, new = record.copy(), record.copy()
-    old["date"], new["date"] = "2027-01-05", "2027-01-06"
-    assert "At least 1 of the 2 measurements" in describe_outdated("keepalived", {"old": old, "new": new})
-    assert describe_outdated("keepalived", {"new": new}) == ""
-    assert describe_outdated("redis_cluster", {"old": old}) == ""
 
 
 def test_the_page_is_what_the_records_say() -> None:
