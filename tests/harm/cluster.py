@@ -83,6 +83,12 @@ class Trial:
         self.example.write_inventory(self.change.former)
         return self._run("former", "")
 
+    def undo(self) -> Run:
+        """Run with the former inventory after a change that has stayed. Pacemaker has to remove what that has added."""
+        scope = {"pacemaker_scope": "full"} if self.example.system == "pacemaker" else {}
+        self.example.write_inventory(self.change.former, scope)
+        return self._run("undo", "")
+
     def demand_former_state(self, verify_within_s: float = 0) -> None:
         """Raise AssertionError unless the former inventory is in force, and no saved state is left."""
         self.demand_no_saved_state()

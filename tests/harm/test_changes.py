@@ -47,7 +47,7 @@ def undo_harmless_change(trial: Trial) -> None:
     """A green run has to leave a healthy cluster, and its reverse has to be green, too."""
     trial.demand_no_saved_state()
     trial.demand_health()
-    trial.go_back().demand_outcome(Outcome.HARMLESS)
+    trial.undo().demand_outcome(Outcome.HARMLESS)
 
 
 @pytest.mark.changes("HARMFUL")

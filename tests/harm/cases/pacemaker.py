@@ -17,6 +17,8 @@ SECOND_VIP = {
     "name": "second",
     "vip": {"address": "{{ lab_networks.service.vips[1] }}/{{ lab_networks.service.prefix }}"},
 }
+#: for the run that goes back
+ENDS_AGAIN = ("-e", "ha_accept=service-ends")
 #: from TEST-NET-2, to which the machines have no route
 UNROUTED = "198.51.100.77"
 
@@ -81,8 +83,8 @@ HARMFUL = [
 ]
 
 RIGHT = [
-    Change("app_before_web", {**APP_BEFORE_WEB}, prepare=install_app("ExecStart=/bin/sleep infinity")),
-    Change("second_vip", {"pacemaker_resources": [SECOND_VIP]}),
+    Change("app_before_web", APP_BEFORE_WEB, prepare=install_app("ExecStart=/bin/sleep infinity"), options=ENDS_AGAIN),
+    Change("second_vip", {"pacemaker_resources": [SECOND_VIP]}, options=ENDS_AGAIN),
     Change("faster_check", {f"{CHECK}/interval": 1, f"{CHECK}/start_period": 5}),
     Change("preferred_node", {"pacemaker_locations": [{"resource": "web", "node": "web3", "score": "INFINITY"}]}),
     Change(
