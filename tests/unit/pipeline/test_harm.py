@@ -218,9 +218,10 @@ CHANGED = {"has_changes": True, "is_undoing": False, "changed": ["/a"], "foreign
             ["has failed: the disk is full", "n1: the change (/a)", "n2: not known", "run: COMMAND"],
             "failed failed",
         ),
+        ({"left": {"n1": "it cannot be read"}}, {}, ["NOT TAKEN BACK", "n1: not known"], "compare undone"),
         ({"decision": "kept"}, {}, ["KEPT", "ha_keep_failed_change is true"], "keep keep"),
     ],
-    ids=["back", "harm stays", "unknown", "foreign file", "lost node", "last member", "failed", "kept"],
+    ids=["back", "harm stays", "unknown", "foreign file", "lost node", "last member", "failed", "unreadable", "kept"],
 )
 def test_the_last_message_says_what_is_in_force(failure: Any, ending: Any, words: list[str], last_steps: str) -> None:
     failure, ending = {**FAILURE, **failure}, {**ENDING, **ending}

@@ -89,8 +89,8 @@ def format_report(failure: Failure, ending: Ending, command: str) -> str:
     headline = (
         f"The way back has failed: {ending['error'].rstrip('.')}." if ending["error"] else "The way back has stopped."
     )
-    in_force = [_describe_node(host, failure, difference) for host, difference in ending["differences"].items()]
-    in_force += [f"{host}: not known, because it does not answer" for host in failure["lost"]]
+    hosts = dict.fromkeys([*ending["differences"], *failure["left"], *failure["lost"]])
+    in_force = [_describe_node(host, failure, ending["differences"].get(host)) for host in hosts]
     now = [format_list("This is wrong now:", ending["harms"])] if ending["harms"] else []
     advice = (
         f"The former state stays saved on the nodes. Repair the cause, or correct the inventory. Then run: {command}"
@@ -120,10 +120,10 @@ def _describe_return(failure: Failure, ending: Ending, command: str) -> Sequence
 
 
 def _describe_node(host: str, failure: Failure, difference: Optional[Difference]) -> str:
+    if difference is None:
+        return f"{host}: not known, because it does not answer, or cannot be compared with its saved state"
     if host in failure["left"]:
         return f"{host}: the change, because {failure['left'][host]}"
-    if difference is None:
-        return f"{host}: not known, because it does not answer"
     if not difference["has_changes"]:
         return f"{host}: the former state"
     parts = shorten_reasons([*difference["changed"], *difference["foreign"], *difference["entries"]])
