@@ -82,6 +82,8 @@ class Member(Generic[FilesT, RuntimeT]):
     exposures: list[Exposure] = field(default_factory=list)
     #: the addresses that can move to it, with their prefix lengths if they are known
     vips: list[str] = field(default_factory=list)
+    #: each VIP for which both are named, as ``ADDRESS/PREFIX`` -> its interface
+    vip_interfaces: dict[str, str] = field(default_factory=dict)
     #: Files that it reads only when it starts or is reloaded, and never writes itself.
     paths: list[str] = field(default_factory=list)
     #: the name of each file or setting that should be equal on all members, as one word -> what it has

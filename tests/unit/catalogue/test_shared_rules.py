@@ -32,6 +32,7 @@ EXAMPLES: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
     "no-start-at-boot": ({}, {"starts_at_boot": {"x.service": False}}),
     "certificate-expires": ({"certificates": ["/c"]}, {"certificates": {"/c": "expired"}}),
     "vips-leave-together": ({"vips": ["198.51.100.1/24", "198.51.100.2/24"]}, {"sysctl": NOT_PROMOTED}),
+    "vip-hides-members": ({"vip_interfaces": {"192.0.2.10/25": "eth1"}}, {}),
     "unfinished-change": (
         {},
         {
@@ -98,6 +99,7 @@ def test_a_rule_fires(name: str) -> None:
             {"sysctl": NOT_PROMOTED},
         ),  # the node's own address is the primary one
         ({"program": "other", "version": "2"}, {}),
+        ({"vip_interfaces": {"192.0.2.10/32": "lo", "192.0.2.10/25": "eth0", "192.0.2.10/24": "eth1"}}, {}),
         ({}, {"interfaces": {"eth0": [LOCAL], "lo": [VIP]}, "sysctl": {"net.ipv4.conf.all.arp_ignore": "1"}}),
     ],
 )

@@ -146,6 +146,9 @@ EXAMPLES: dict[str, Example] = {
     # the shared rules
     "member-stopped": on_node(stop),
     "member-drained": in_status(drained=["n2"]),
+    "vip-hides-members": lambda directory: build_sound(
+        directory, vip_groups=[{**GROUP, "addresses": [{"ip": "192.0.2.10", "prefix": 24, "device": "lo"}]}]
+    ),
     "config-invalid": in_file("deadtime", "deadtmie"),
     "members-differ": in_file("10", "{{ 9 if inventory_hostname == 'n1' else 10 }}"),
     "start-program-damaged": on_node(

@@ -228,6 +228,7 @@ EXAMPLES: dict[str, Example] = {
     "clients-not-served": build_silent_service,
     "vip-not-on-one-host": on_node(add_address("eth0", VIP)),
     "no-standby": in_instance(state="fault"),
+    "vip-hides-members": in_file("/24 dev eth0 label eth0:1", "/24 dev lo"),
     "real-server-answers-arp": build_real_server,
     "vips-leave-together": on_machine(TWO_VIPS, sysctl={"net.ipv4.conf.all.promote_secondaries": "0"}),
     "service-config-invalid": on_node(break_nginx),

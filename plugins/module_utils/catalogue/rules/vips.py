@@ -141,4 +141,43 @@ VIPS_LEAVE_TOGETHER: Rule[Any, Any] = Rule(
 )
 
 
-RULES: Sequence[Rule[Any, Any]] = (VIP_HOLDERS, NO_STANDBY, REAL_SERVER_ARP, VIPS_LEAVE_TOGETHER)
+def _check_routes(facts: AnyFacts) -> Iterator[Finding]:
+    """Linux takes the route with the longest prefix. On lo, each IPv4 address of the prefix counts as its own."""
+    vips = _list_vips(facts)
+    addresses = [
+        (host, name, ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}"))
+        for host, machine in facts.machines.items()
+        for name, entries in machine["interfaces"].items()
+        for entry in entries
+        if entry["scope"] == "global" and name != "lo" and entry["address"] not in vips
+    ]
+    for member in facts.members:
+        for vip, interface in member.vip_interfaces.items():
+            network = ipaddress.ip_interface(vip).network
+            is_local = interface == "lo" and network.version == 4
+            hidden = [
+                (peer, name)
+                for host, name, own in addresses
+                if host == member.host and name != interface and (is_local or network.prefixlen > own.network.prefixlen)
+                for peer, _name, address in addresses
+                if peer != host and address.ip in network and address.ip in own.network
+            ]
+            for peer, name in hidden[:1]:
+                text = f"with {vip} on {interface}, it no longer reaches {peer} on {name}"
+                yield Finding(member.host, text, subject=vip)
+
+
+VIP_HIDES_MEMBERS: Rule[Any, Any] = Rule(
+    "vip-hides-members",
+    "high",
+    "failover",
+    needs=["files", "machine"],
+    check=_check_routes,
+    title="A VIP takes the route to other members away",
+    consequence="Its holder is cut off, and then the next one. Pacemaker fences one node after the other",
+    remedy="Put the VIP on the interface of that network, or write it with /32",
+    source="ip-address(8)",
+)
+
+
+RULES: Sequence[Rule[Any, Any]] = (VIP_HOLDERS, NO_STANDBY, REAL_SERVER_ARP, VIPS_LEAVE_TOGETHER, VIP_HIDES_MEMBERS)

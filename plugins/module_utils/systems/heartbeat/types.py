@@ -119,6 +119,8 @@ class Files(TypedDict):
     channels: dict[str, str]
     #: with prefix lengths only for Linux-HA: our daemon deletes one without losing the others of its subnet
     vips: list[str]
+    #: see ``Member``
+    vip_interfaces: dict[str, str]
     #: the name of each service -> file and line
     services: dict[str, str]
     #: the same for those that two nodes must never run at once, each with its device: ``Filesystem::/dev/sdb1``

@@ -117,6 +117,9 @@ def describe_files(
             if not isinstance(medium, Ucast)
         },
         "vips": [vip.bare_ip() + (f"/{vip.prefix}" if vip.prefix and is_linux_ha else "") for vip in addresses],
+        "vip_interfaces": {
+            f"{vip.bare_ip()}/{vip.prefix}": vip.device for vip in addresses if vip.prefix and vip.device
+        },
         "services": {
             service.name: places.locate(*loaded.positions["resource", group.key, service.text][:2])
             for group in loaded.groups

@@ -60,6 +60,7 @@ def describe_files(files: Files) -> HeartbeatMember:
         ports=[f"udp/{port}" for port in files["ports"]],
         exposures=list(files["exposures"]),
         vips=list(files["vips"]),
+        vip_interfaces=dict(files["vip_interfaces"]),
         # Linux-HA reads haresources at each takeover.
         paths=[f"{files['directory']}/ha.cf", f"{files['directory']}/authkeys"],
         shared={name: Setting(**line) for name, line in files["shared"].items()},

@@ -47,6 +47,8 @@ class Router(TypedDict):
     virtual_ipaddress: list[str]
     #: all addresses with their prefix lengths, also the excluded ones
     addresses: list[str]
+    #: each of them that brings a route -> its interface
+    devices: dict[str, str]
     unicast_src_ip: str
     #: empty for multicast
     unicast_peers: list[str]
@@ -115,10 +117,22 @@ def _read_router(instance: Statement, global_defs: Sequence[Statement]) -> Route
         "checks_sender": (has_password or checks_source) if peers else (has_password and auth_type == "AH"),
         "virtual_ipaddress": sorted(address.partition("/")[0] for address in advertised),
         "addresses": advertised + excluded,
+        "devices": _read_devices(body),
         "unicast_src_ip": _read_address(source, 1).partition("/")[0] if source else "",
         "unicast_peers": peers,
         "multicast_group": "" if peers else get_value(body, "mcast_dst_ip", group).lower(),
     }
+
+
+def _read_devices(body: Sequence[Statement]) -> dict[str, str]:
+    lines = [*merge_blocks(body, "virtual_ipaddress"), *merge_blocks(body, "virtual_ipaddress_excluded")]
+    devices = {}
+    for line in lines:
+        next_words = dict(zip(line.words, line.words[1:]))
+        device = next_words.get("dev", get_value(body, "interface"))
+        if device and "noprefixroute" not in line.words:
+            devices[_read_address(line)] = device
+    return devices
 
 
 def _drops_packets(body: Sequence[Statement], global_defs: Sequence[Statement], version: int) -> bool:

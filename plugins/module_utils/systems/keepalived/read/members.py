@@ -64,6 +64,7 @@ def describe_files(files: Files, path: str) -> KeepalivedMember:
         ports=["vrrp"] if routers else [],
         exposures=list_exposures(routers),
         vips=addresses,
+        vip_interfaces={vip: device for router in routers for vip, device in router["devices"].items()},
         paths=[path, *files["included_paths"]],
         shared={name: Setting(**line) for name, line in files["shared"].items()},
     )

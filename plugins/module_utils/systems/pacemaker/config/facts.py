@@ -20,6 +20,8 @@ class CibFacts(TypedDict):
     ignores_quorum: bool
     #: the addresses of resources that have a prefix length, with it
     vips: list[str]
+    #: see ``Member``
+    vip_interfaces: dict[str, str]
 
 
 class NodeFiles(TypedDict):

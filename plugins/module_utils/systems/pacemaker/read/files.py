@@ -97,15 +97,17 @@ def describe_files(node: Inspector, state: State, text: str, cib: Optional[Eleme
 def describe_cib(setup: Setup) -> CibFacts:
     """Run the checks of all rules that need the CIB, and return what may leave the node."""
     checks = [check for rule in RULES if isinstance(rule.check, InCib) for check in rule.check.checks]
+    vips = [
+        (f"{primitive.address}/{prefix}", primitive.parameters.get("nic", ""))
+        for primitive in setup.primitives
+        if primitive.address and (prefix := primitive.parameters.get("cidr_netmask", "")).isdecimal()
+    ]
     return CibFacts(
         findings={check.__name__: [finding.to_data() for finding in check(setup)] for check in checks},
         has_unfenced_storage=bool(list_unfenced_storage(setup)),
         ignores_quorum=read_properties(setup.cib).get("no-quorum-policy") == "ignore",
-        vips=[
-            f"{primitive.address}/{prefix}"
-            for primitive in setup.primitives
-            if primitive.address and (prefix := primitive.parameters.get("cidr_netmask", "")).isdecimal()
-        ],
+        vips=[vip for vip, _interface in vips],
+        vip_interfaces={vip: interface for vip, interface in vips if interface},
     )
 
 

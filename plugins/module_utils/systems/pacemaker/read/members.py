@@ -96,6 +96,7 @@ def describe_files(files: Files, keys: Keys) -> PacemakerMember:
         ports=[f"udp/{get_link_port(keys, link)}" for link in udp_links],
         exposures=list_exposures(keys),
         vips=files.cib["vips"] if files.cib else [],
+        vip_interfaces=files.cib["vip_interfaces"] if files.cib else {},
     )
 
 

@@ -43,6 +43,7 @@ RULES: Sequence[PacemakerRule] = (
     *exposure.RULES,
     vips.REAL_SERVER_ARP,
     vips.VIPS_LEAVE_TOGETHER,
+    vips.VIP_HIDES_MEMBERS,
     standbys.SERVICE_CONFIG,
     standbys.SERVICE_PORT,
     *members.RULES,
