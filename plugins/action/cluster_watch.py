@@ -101,6 +101,7 @@ class ActionModule(WatchAction):
         params = to_builtin(HOST.get(self.task_vars)["params"])
         expected = {
             **self.system.transaction.watch_arguments,
+            **(self.system.transaction.outage_arguments if self._failing_since else {}),
             **(self.watches[self.host]["expected"] or {} if self.host in self.watches else {}),
         }
         state = read_state(self, params, USUAL_PARTS if self.is_recheck else ["runtime"], expected, wait)

@@ -29,6 +29,10 @@ options:
     type: list
     elements: str
     default: []
+  waits_for_vips:
+    description: Whether to wait up to 3 s for an answer at a VIP that another node should have, and not only 0.2 s.
+    type: bool
+    default: true
   service_name:
     description: Name of the systemd unit, without C(.service).
     type: str
@@ -284,6 +288,7 @@ def main() -> None:
         argument_spec={
             "wait": {"type": "float", "default": 0.0},
             "holds": {"type": "list", "elements": "str", "default": []},
+            "waits_for_vips": {"type": "bool", "default": True},
             "service_name": {"type": "str", "default": "keepalived"},
             "config_dir": {"type": "path", "default": "/etc/keepalived"},
             **FACTS_OPTIONS,
@@ -296,7 +301,9 @@ def main() -> None:
     node = Inspector.for_module(module.run_command, params["salt"])
     daemon = Daemon(f"{params['service_name']}.service", params["config_dir"])
     try:
-        state = read_state(node, daemon, params["parts"], params["wait"], params["holds"])
+        state = read_state(
+            node, daemon, params["parts"], params["wait"], params["holds"], waits_for_vips=params["waits_for_vips"]
+        )
         add_parts(state, node, params["parts"], list_members(state))
     except (HostError, OSError) as error:
         module.fail_json(msg=node.mask(str(error)))

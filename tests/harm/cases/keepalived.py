@@ -18,6 +18,13 @@ INSTALL_LACKS_VIP = """
 printf '#!/bin/sh\\n[ $(ip -4 -o address show eth0 | wc -l) = 1 ]\\n' > /usr/local/bin/lacks-vip
 chmod 755 /usr/local/bin/lacks-vip
 """
+SSH_SETTINGS = "/etc/ssh/sshd_config.d/hide-source.conf"
+#: Otherwise the plan sees from where Ansible is connected, and refuses the change.
+HIDE_SOURCE_OF_SSH = f"""
+echo 'SetEnv SSH_CONNECTION=unknown' > {SSH_SETTINGS}
+systemctl reload ssh
+pkill --uid admin --exact sshd || true
+"""
 
 HARMFUL = [
     HarmfulChange(
@@ -52,6 +59,8 @@ HARMFUL = [
         },
         options=("-e", "ha_accept=shuts-out-clients"),
         uses_ssh=True,
+        prepare={"keepalived": HIDE_SOURCE_OF_SSH},
+        clean_up={"keepalived": f"rm {SSH_SETTINGS}; systemctl reload ssh"},
         word="the timer of the node has undone them",
         shows_on_standby=True,
     ),

@@ -62,6 +62,8 @@ class Transaction(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     has_given_up: Callable[[StateT], bool] = lambda _state: False
     #: more arguments for SYSTEM_info in each watch, such as one that asks for a write
     watch_arguments: Arguments = field(default_factory=dict)
+    #: further ones for a node whose requests fail. Clients wait while it is read, so they may shorten that.
+    outage_arguments: Arguments = field(default_factory=dict)
     #: Return whether a node serves some clients, also while a rule says that others are not served. It counts where
     #: no other node can ask, as on a single host.
     is_serving: Callable[[StateT], bool] = lambda _state: False

@@ -73,5 +73,6 @@ TRANSACTION: Transaction[Params, State, Values, Config, Validation] = Transactio
     describe_scopes=_describe_scopes,
     plan_way_back=_plan_way_back,
     step_rules=("real-server-down", "cloud-address-not-routed"),
+    outage_arguments={"waits_for_vips": False},
     merge_details=vip_way_back.merge_details,
 )

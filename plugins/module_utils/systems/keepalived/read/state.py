@@ -72,7 +72,13 @@ class Daemon:
 
 
 def read_state(
-    node: Inspector, daemon: Daemon, parts: Collection[Part] = (), wait_s: float = 0.0, holds: Sequence[str] = ()
+    node: Inspector,
+    daemon: Daemon,
+    parts: Collection[Part] = (),
+    wait_s: float = 0.0,
+    holds: Sequence[str] = (),
+    *,
+    waits_for_vips: bool = True,
 ) -> State:
     """Return the state of this node, as soon as it has no problems or after ``wait_s`` seconds.
 
@@ -82,7 +88,8 @@ def read_state(
     started = time.monotonic()
     reading = poll(lambda: read(_SHORT_NEIGHBOUR_TIMEOUT_S), _is_healthy_or_stopped, min(wait_s, _ELECTION_S), 0.1)
     remaining_s = wait_s - (time.monotonic() - started)
-    if not all(reading.state["neighbours"].values()) or not (_is_healthy_or_stopped(reading) or remaining_s <= 0):
+    lacks_answer = waits_for_vips and not all(reading.state["neighbours"].values())
+    if lacks_answer or not (_is_healthy_or_stopped(reading) or remaining_s <= 0):
         reading = poll(lambda: read(_NEIGHBOUR_TIMEOUT_S), _is_healthy_or_stopped, remaining_s, 0.25)
     if reading.state["running"]:
         add_virtual_services(node.run, reading.state, reading.document)
