@@ -27,7 +27,7 @@ LONG_LISTS := $(addprefix long-,$(filter-out heartbeat_devices,$(MAIN_SCENARIOS)
 ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix core-,$(filter-out heartbeat_interop,$(SIDE_SCENARIOS)) node tutorials) \
 	$(addprefix newest-,$(SIDE_SCENARIOS) node) oldest-tutorials \
-	$(foreach kind,alone verbs estates machines matrix harm,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux sbd \
+	$(foreach kind,alone verbs estates machines matrix harm monitoring,$(SYSTEMS:%=$(kind)-%)) elasticsearch-7 elasticsearch-8 security selinux sbd \
 	$(addprefix workload-,haproxy postgresql mariadb large_redis java_apps lvs web_stack) \
 	$(addprefix workload-,busy_tomcat cut_tomcat mod_jk_recipes elasticsearch_clients) \
 	$(foreach kind,el9 ubuntu,$(addprefix $(kind)-,pacemaker redis_cluster tomcat)) workflow-steps \
@@ -42,7 +42,7 @@ BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-plays short-fuzz slow-
 ALONE := long-% other-debian-% upgrade-% \
 	$(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux sbd \
 	rehearsal-readme rehearsal-web_stack \
-	$(foreach kind,core oldest newest example rehearsal alone verbs estates machines matrix harm el9 ubuntu,$(kind)-redis_% $(kind)-elasticsearch)
+	$(foreach kind,core oldest newest example rehearsal alone verbs estates machines matrix harm monitoring el9 ubuntu,$(kind)-redis_% $(kind)-elasticsearch)
 
 # One stage, with its output in a file, its progress on the screen, and its result in the log.
 stage.%:
@@ -122,6 +122,9 @@ matrix-%: lab ## Every fault on a system: make matrix-keepalived [TESTS="-k powe
 
 harm-%: lab ## Harmful, wrong and right changes: make harm-keepalived [TESTS="-k planted"] [SEED=n] [COUNT=30] [KILLS=all]
 	@$(call in_lab,harm-$*) $(LAB_PYTEST) -raP tests/harm --system $*
+
+monitoring-%: lab ## steadfast-health and its alerts, with Prometheus: make monitoring-keepalived [TESTS="-k lost"] [QUICK=1]
+	@$(call in_lab,monitoring-$*) $(LAB_PYTEST) -raP tests/monitoring --system $*
 
 cloud-%: lab ## An Elastic IP, with the command aws and a stand-in for AWS: make cloud-keepalived
 	@source $(TOOLS)/uv-settings.sh; .venv/bin/uv pip install --quiet --python .venv/bin/python --target .cache/moto \

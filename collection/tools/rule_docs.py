@@ -70,6 +70,16 @@ def _format_gates(gates: Sequence[Any]) -> list[str]:
     return _format_table(["gate", "a step is refused if", "consequence", "plan"], rows)
 
 
+def _describe_verify_only(system: Any) -> str:
+    on_nodes = _load("module_utils.health.judge").list_node_rules(
+        _load("module_utils.health.reading").load_monitor(system.name)
+    )
+    names = [f"`{rule.name}`" for rule in system.rules if rule not in on_nodes]
+    return (
+        f"Not in [steadfast-health](../systems/monitoring-reference.md#what-only-verify-can-see): {', '.join(names)}."
+    )
+
+
 def render_page() -> str:
     """Return the page."""
     systems = list(_load("plugin_utils.systems").SYSTEMS.values())
@@ -83,6 +93,7 @@ def render_page() -> str:
         lines += [f"## {system.name}", ""]
         if shared := [f"`{entry.name}`" for entry in (*system.rules, *system.gates) if users[id(entry)] > 1]:
             lines += [f"From above: {', '.join(shared)}.", ""]
+        lines += [_describe_verify_only(system), ""]
         lines += _format_rules([rule for rule in system.rules if id(rule) not in rules])
         lines += _format_gates([gate for gate in system.gates if id(gate) not in gates])
     lines += ["## node", "", *_format_gates(_load("module_utils.node.gates").GATES)]

@@ -28,6 +28,8 @@ LOGS_AND_CACHES = (
     r"file (/var)?/tmp/|file /(root|home/admin)/\.ansible|mount /run/credentials/",
     # These start when they are asked, and end by themselves.
     r"(unit|process) systemd-(hostnamed|timedated|initctl)\.service",
+    # A timer starts it, and it writes its result.
+    r"(unit|process) steadfast-health\.service|file /run/steadfast-health/",
 )
 #: What ``examples/in_use.yml`` brings. No plan, package or exception excuses a change of it.
 OF_OTHERS = re.compile(r"colleague|\brsync\b|/etc/rsyncd.conf|:873$")
@@ -50,7 +52,11 @@ _SHARED_PATHS = (
     "/etc/steadfast",
     "/etc/sysctl.d/zz-steadfast-node.conf",
     "/etc/systemd/system/nftables.service.d/steadfast-firewall.conf",
+    "/etc/systemd/system/steadfast-health.*",
+    "/run/steadfast-health",
+    "/usr/local/bin/steadfast-health",
     "/usr/local/lib/steadfast",
+    "/var/lib/steadfast-health",
     "/var/lib/steadfast-uninstall",
 )
 _RULE_OF_NO_OPENING = re.compile(

@@ -307,14 +307,15 @@ def read_elasticsearch_password(example: Example, node: str = "") -> str:
     return str(json.loads(example.lab.execute(node or example.nodes[0], "cat", ELASTICSEARCH_SECRETS)[1])["password"])
 
 
-def format_elasticsearch_request(path: str, body: str = "") -> str:
+def format_elasticsearch_request(path: str, body: str = "", method: str | None = None) -> str:
     """Return a shell command by which a node of the example asks its Elasticsearch, and prints the answer."""
     script = (
         "import base64, json, ssl, urllib.request as web\n"
         f"login = 'elastic:' + json.load(open({ELASTICSEARCH_SECRETS!r}))['password']\n"
         "login = base64.b64encode(login.encode())\n"
         "headers = {'Authorization': b'Basic ' + login, 'Content-Type': 'application/json'}\n"
-        f"request = web.Request('https://localhost:9200/{path}', {body.encode() or None!r}, headers)\n"
+        f"request = web.Request('https://localhost:9200/{path}', {body.encode() or None!r}, headers, "
+        f"method={method!r})\n"
         "print(web.urlopen(request, context=ssl._create_unverified_context()).read())"
     )
     return shlex.join(["python3", "-c", script])

@@ -12,6 +12,7 @@ from typing import Any, ClassVar, Optional
 from ansible.errors import AnsibleError
 
 from ..module_utils.checkpoint.types import Difference
+from ..module_utils.health.installation import InstalledQuery
 from ..module_utils.node.addresses import list_ipv6_sources, list_other_sources
 from ..module_utils.node.host_firewall import MANAGERS
 from ..module_utils.node.params import PlayInput
@@ -25,7 +26,7 @@ from ..plugin_utils.runtime.local_files import check_local_files
 from ..plugin_utils.runtime.no_log import Result
 from ..plugin_utils.runtime.node_files import read_node_file
 from ..plugin_utils.runtime.output import print_warning
-from ..plugin_utils.steps import prerequisites
+from ..plugin_utils.steps import health_command, prerequisites
 from ..plugin_utils.steps.checks import NodeChecker
 from ..plugin_utils.steps.footprints import build_footprint
 from ..plugin_utils.steps.lock import find_lock_error
@@ -79,6 +80,9 @@ class ActionModule(StepAction):
             if has_settings:
                 result["node"] = self._read_settings()
             result["params"] = self._parse_params(_opens_ports_for_first_start(result))
+            if has_settings and (installed := result["node"]["installed"]):
+                query = self._command_query
+                result["health_command"] = health_command.describe_host(self, query, installed, result["params"])
         except ValidationError as error:
             return {**facts, "errors": list_messages(error)}
         if self.arguments["parts"]:
@@ -99,6 +103,11 @@ class ActionModule(StepAction):
             print_warning(message)
         options = {**NODE_OPTIONS, **list_distribution_options(self._roles), **options}
         return resolve_variables(options, self.task_vars, self._templar.template)
+
+    @cached_property
+    def _command_query(self) -> InstalledQuery:
+        """Raises ValidationError."""
+        return health_command.build_query(self, self._variables)
 
     @property
     def _roles(self) -> list[str]:
@@ -140,7 +149,7 @@ class ActionModule(StepAction):
         """Raises ValidationError. The system's own checks have the better words for its variables."""
         try:
             node_variables = prerequisites.resolve_node_variables(self)
-            return prerequisites.read_node(self, node_variables, self._describe_needs())
+            return prerequisites.read_node(self, node_variables, self._describe_needs(), self._command_query)
         except ValidationError:
             self._parse_params(opens_ports=False)
             raise

@@ -16,7 +16,7 @@ from ansible.utils.display import Display
 
 from ..module_utils.catalogue import clients
 from ..module_utils.catalogue.wrapping import wrap_text
-from ..module_utils.drill.engine.controller import find_failure
+from ..module_utils.drill.engine.controller import find_failure, has_passed
 from ..module_utils.drill.engine.machine import begin_clusters, begin_next_cluster, build_request, handle_reply
 from ..module_utils.drill.engine.state import Machine, Phase
 from ..module_utils.drill.engine.types import (
@@ -79,7 +79,7 @@ class ActionModule(ActionBase):
         """Run one phase of the drill on one host. Raises AnsibleActionFail if the drill is refused or has failed."""
         super().run(tmp, task_vars)
         refuse_old_ansible(self)
-        choices = ["find", *_BEGINNINGS, *(phase.value for phase in Phase)]
+        choices = ["find", "record", *_BEGINNINGS, *(phase.value for phase in Phase)]
         name = self.validate_argument_spec({"phase": {"type": "str", "required": True, "choices": choices}})[1]["phase"]
         self._variables = DrillVariables(self._templar, task_vars, list_extra_names(self))
         self._task_vars = task_vars
@@ -89,8 +89,10 @@ class ActionModule(ActionBase):
         if name in _BEGINNINGS:
             return self._begin_series(is_gameday=name == "gameday")
         self._machine = load_machine()
-        phase = Phase(name)
         host = str(self._task.delegate_to or CONTROLLER)
+        if name == "record":
+            return self._record_series(host)
+        phase = Phase(name)
         if self._machine.phase is phase and self._machine.pending[:1] == [host]:
             if host == CONTROLLER and host not in self._machine.settings.nodes:
                 self._task_vars = connect_to_controller(self, task_vars)
@@ -134,6 +136,19 @@ class ActionModule(ActionBase):
             stop_with_reason(self, str(error))
         save_machine(machine)
         return {"series": [_describe_series(settings) for settings in (machine.settings, *machine.following)]}
+
+    def _record_series(self, host: str) -> _Result:
+        """A node that cannot note the result does not fail the drill."""
+        machine = self._machine
+        is_passed = has_passed(machine)
+        systems = [layer.system for layer in machine.settings.layers if layer.system and host in layer.nodes]
+        if is_passed is None or not systems or host in machine.broken_nodes:
+            return {"skipped": True}
+        try:
+            self._run_module("drill_record", {"systems": systems, "has_passed": is_passed})
+        except (AnsibleError, OSError) as error:
+            Display().warning(f"{host}: steadfast-health does not know of these drills: {_format_error(error)}")
+        return self._result
 
     def _end_series(self, machine: Machine) -> _Result:
         release_locks(machine.settings.nodes)

@@ -74,6 +74,8 @@ paths:
 import os
 from typing import TypedDict
 
+from ansible_collections.steadfast.ha.plugins.module_utils.health.installation import remove_command
+from ansible_collections.steadfast.ha.plugins.module_utils.health.settings import list_clusters
 from ansible_collections.steadfast.ha.plugins.module_utils.host.deletion import remove_if_empty
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError, Run
@@ -126,6 +128,7 @@ def read_state(uninstall: Uninstall, declared: Footprint) -> UninstallState:
         is_set_up=uninstall.system in uninstall.record.systems,
         removal=removal,
         node_steps=[change["action"] for change in list_node_changes(uninstall)],
+        has_health_command=bool(list_clusters(uninstall.system)),
     )
 
 
@@ -133,6 +136,7 @@ def remove_system(uninstall: Uninstall) -> None:
     """Remove the stopped system, and what the role node has set up for it."""
     if uninstall.system == "heartbeat":
         Tools(uninstall.run, {"state": "absent", "program": [], "config_dir": "", "unit": ""}).apply()
+    remove_command(uninstall.run, uninstall.system)
     apply.remove_system(uninstall)
     for change in list_node_changes(uninstall):
         node_apply.apply_change(uninstall.run, change)
@@ -156,6 +160,8 @@ def run_step(module: NodeModule, step: str) -> UninstallState | StepResult:
     if step == "secrets":
         leaving = recorded.systems[system].footprint if system in recorded.systems else footprint
         paths = apply.remove_secrets(run, system, leaving, module.params["more_files"])
+        # It would report the stopped daemon for ever.
+        remove_command(run, system)
         return {"changed": bool(paths), "paths": paths}
     if system not in recorded.systems and record.has_role_files(footprint):
         record.add_system(run, recorded, system, footprint)

@@ -15,6 +15,9 @@ description:
 author: the steadfast.ha authors (@steadfast-ha)
 extends_documentation_fragment: steadfast.ha.reading
 options:
+  health_command:
+    description: With it, the result says what the node has of the command C(steadfast-health).
+    type: dict
   system:
     description:
       - The system that the run is going to change, or an empty text for the role node.
@@ -50,6 +53,7 @@ time:
 """
 
 
+from ansible_collections.steadfast.ha.plugins.module_utils.health.installation import read_installed
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.node.state import read_state
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.record import check_version
@@ -58,13 +62,22 @@ from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.record impo
 def main() -> None:
     """Run the module."""
     module = NodeModule(
-        argument_spec={"requested": {"type": "dict", "default": {}}, "system": {"type": "str"}},
+        argument_spec={
+            "requested": {"type": "dict", "default": {}},
+            "system": {"type": "str"},
+            "health_command": {"type": "dict"},
+        },
         supports_check_mode=True,
     )
     with module.work_as_root():
         if module.params["system"] is not None and (refusals := check_version(module.params["system"])):
             module.exit_json(changed=False, refusals=refusals)
-        module.exit_json(changed=False, **read_state(module.run_in_english, module.params["requested"]))
+        query = module.params["health_command"]
+        module.exit_json(
+            changed=False,
+            health_command=query and read_installed(query),
+            **read_state(module.run_in_english, module.params["requested"]),
+        )
 
 
 if __name__ == "__main__":

@@ -234,6 +234,8 @@ class Facts(Generic[FilesT, RuntimeT]):
     all_members: Sequence[Member[FilesT, RuntimeT]] = ()
     #: Only in a check-up: whether a host has not answered, and so may be a member.
     has_silent_hosts: bool = False
+    #: Only in the command steadfast-health: the other hosts of the cluster. Each reads itself.
+    unread_hosts: Sequence[str] = ()
 
     @cached_property
     def hosts(self) -> list[str]:
@@ -264,7 +266,7 @@ class Facts(Generic[FilesT, RuntimeT]):
     @property
     def is_partial(self) -> bool:
         """Whether the cluster may have a member that was not read."""
-        return self.has_silent_hosts or bool(self.absent) or not all(self.peer_hosts.values())
+        return self.has_silent_hosts or bool(self.absent or self.unread_hosts) or not all(self.peer_hosts.values())
 
     def get_failure_domain(self, host: str) -> str:
         """Return the hosts that fail together with this one. If all do, a shared rule says so; then only this one."""

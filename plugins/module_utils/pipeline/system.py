@@ -105,6 +105,8 @@ class System(Generic[ParamsT, StateT, ValuesT, ConfigT, ValidationT]):
     list_client_ports: Optional[Callable[[StateT], Sequence[Endpoint]]] = None
     #: For verify, if the state module does not compare them: return what a running node lacks of its variables.
     list_missing: Optional[Callable[[ParamsT, StateT], Sequence[str]]] = None
+    #: Return the arguments of ``Monitor.read_state``, if they are not those of ``build_state_arguments``.
+    build_health_arguments: Optional[Callable[[StateQuery[ParamsT]], Arguments]] = None
     #: the playbooks ``SYSTEM_VERB``, by the names in ``verbs.VARIABLES``
     verbs: Mapping[str, Verb[ParamsT, StateT, ValuesT, ConfigT, ValidationT]] = field(default_factory=dict)
     #: For maintain, if ``list_served`` does not say it: return how much a node serves. 0 means that it is idle.

@@ -106,6 +106,8 @@ class UninstallState(TypedDict):
     removal: Removal
     #: what is undone of the role node
     node_steps: list[str]
+    #: whether the command steadfast-health has settings for the system
+    has_health_command: bool
 
 
 def describe_stopped_services(names: Sequence[str]) -> str:

@@ -8,10 +8,12 @@ import dataclasses
 import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
+from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
 from ...module_utils.catalogue.finding import Finding
+from ...module_utils.health.installation import InstalledQuery
 from ...module_utils.node.config import render_config
 from ...module_utils.node.params import PlayInput, parse_params
 from ...module_utils.node.plan import list_packages
@@ -60,7 +62,9 @@ def describe_play(action: StepAction, scope: Sequence[str]) -> PlayInput:
     )
 
 
-def read_node(action: StepAction, variables: Variables, play: PlayInput) -> NodeResult:
+def read_node(
+    action: StepAction, variables: Variables, play: PlayInput, command: InstalledQuery | None = None
+) -> NodeResult:
     """Check the variables, and read the node. Raises ValidationError and AnsibleActionFail."""
     unprefixed = {name.removeprefix("node_"): value for name, value in variables.items()}
     host_input = HostInput(
@@ -71,14 +75,21 @@ def read_node(action: StepAction, variables: Variables, play: PlayInput) -> Node
     )
     params = parse_params(host_input)
     requested = list_requested(params, action.stage["names"] if action.stage else ())
-    state = read_node_state(action, requested, action.system.name if action.stage else "")
-    return NodeResult(variables=variables, params=params, state=state)
+    state: Any = read_node_state(action, requested, action.system.name if action.stage else "", command)
+    return NodeResult(variables=variables, params=params, installed=state.pop("health_command", None), state=state)
 
 
-def read_node_state(action: StepAction, requested: Mapping[str, Sequence[str]], system: str | None = None) -> State:
+def read_node_state(
+    action: StepAction,
+    requested: Mapping[str, Sequence[str]],
+    system: str | None = None,
+    command: InstalledQuery | None = None,
+) -> State:
     """Run the module node_info. Raises AnsibleActionFail, and ValidationError if ``system`` must not be changed."""
     started = time.time()
-    result = action.run_module("steadfast.ha.node_info", {"requested": requested, "system": system})
+    result = action.run_module(
+        "steadfast.ha.node_info", {"requested": requested, "system": system, "health_command": command}
+    )
     if result.get("failed"):
         raise AnsibleActionFail(explain_failure(result))
     raise_errors(result.get("refusals", ()))

@@ -11,6 +11,7 @@ from typing import Any, Generic, Literal, Optional, TypedDict, TypeVar, cast
 from ...module_utils.catalogue.facts import Machine
 from ...module_utils.catalogue.finding import FindingData
 from ...module_utils.checkpoint.types import Change, Difference, Scope
+from ...module_utils.health.installation import Installed, InstalledQuery
 from ...module_utils.host.availability import PackageRequest
 from ...module_utils.host.client import Answer
 from ...module_utils.node import types as node_types
@@ -104,6 +105,19 @@ class NodeResult(TypedDict):
     variables: Variables
     params: node_types.Params
     state: node_types.State
+    #: only for the role of a system
+    installed: Optional[Installed]
+
+
+class HealthCommandResult(TypedDict):
+    """The command steadfast-health on one host."""
+
+    query: InstalledQuery
+    installed: Installed
+    #: see ``Settings``
+    arguments: dict[str, Any]
+    #: its ``ha_client_ports``, not checked yet
+    client_ports: object
 
 
 class HostResult(TaskResult, total=False):
@@ -119,6 +133,8 @@ class HostResult(TaskResult, total=False):
     state: Any
     #: only in a run that makes settings or does chores
     node: NodeResult
+    #: only in a run that makes settings
+    health_command: HealthCommandResult
     #: only in a main run, if an earlier one has left a checkpoint
     checkpoint: Difference
 
@@ -186,6 +202,8 @@ class PlanResult(TaskResult, total=False):
     changes: bool
     #: whether the run ends with the health check
     checks: bool
+    #: only in check mode: the hosts on which the command steadfast-health would change
+    pending_hosts: list[str]
     #: see ``StepData``. They have only the steps that this run carries out: none in check mode.
     steps: dict[str, HostSteps]
     turns: list[TurnData]

@@ -22,6 +22,7 @@ from ...module_utils.pipeline.types import AnyCluster
 from ..runtime.output import CHECK_MODE_OUTCOME, INHERITED_OUTAGE, print_section, print_warning
 from ..variables.resolve import to_builtin
 from .footprints import is_recorded, list_footprints
+from .health_command import plan_health_command
 from .history import History
 from .results import HOST, FilesResult, PlanResult, hand_over_steps
 from .settings import Settings
@@ -44,6 +45,8 @@ class RunPlan:
         self._prepares = bool(settings.first_rows or settings.plan.ends_with_health)
         self._changes = bool(plan.changes or settings.last_rows)
         self.has_work = bool(self.install_rows or self._prepares or self._changes)
+        #: It comes after the last check, and no daemon notices it. So it is no work that has to be watched.
+        self._command = plan_health_command(action)
 
     def print(self, warnings: Sequence[str], files: Mapping[str, FilesResult], secrets: Sequence[str]) -> None:
         """Print warnings, diffs, the health before the run, and the table of steps."""
@@ -51,7 +54,7 @@ class RunPlan:
         if not (self.has_work or self._settings.chores):
             # Verify and the check-up say what they cannot check of the running cluster.
             warnings = [warning for warning in warnings if "not checked" not in warning]
-        for warning in (*warnings, *self._decision.list_warnings(), *plan.warnings):
+        for warning in (*warnings, *self._decision.list_warnings(), *plan.warnings, *self._command.warnings):
             print_warning(mask_secrets(warning, secrets))
         title = f"Plan: {self._action.title}{', further steps' if self._history.last_plan else ''}"
         paragraphs = [] if self._history.last_plan else self._list_paragraphs(files)
@@ -61,13 +64,14 @@ class RunPlan:
             rows += merge_rows(self._history.select_new(self._settings.first_rows))
             rows += own_rows if plan.is_rolling else merge_rows(own_rows)
             rows += merge_rows(self._history.select_new(self._settings.last_rows))
+            rows += merge_rows(self._history.select_new(self._command.rows))
         elif paragraphs and (left_out := self._list_config_rows()):
             paragraphs.append(f"{len(left_out)} more steps are left out. They need the tag config.")
         paragraphs.append(format_rows(rows, partial(mask_secrets, secrets=secrets)) if rows else "")
         print_section(title, *(mask_secrets(text, secrets) for text in paragraphs))
 
     def _list_config_rows(self) -> list[Row]:
-        return [*self._settings.first_rows, *self._decision.plan.rows, *self._settings.last_rows]
+        return [*self._settings.first_rows, *self._decision.plan.rows, *self._settings.last_rows, *self._command.rows]
 
     def _list_paragraphs(self, files: Mapping[str, FilesResult]) -> list[str]:
         paragraphs = []
@@ -111,14 +115,19 @@ class RunPlan:
             nodes = [*self._cluster.validated.values(), *self._settings.cluster.validated.values()]
             is_pending = any(node.validation["is_pending"] for node in nodes)
             would_change = self.has_work or is_pending or self._settings.chores
-            return {**result, "has_steps": is_pending, "checks": is_configuring and must_fail and not would_change}
+            return {
+                **result,
+                "has_steps": is_pending or self._command.changes,
+                "pending_hosts": [step.host for step in self._command.steps],
+                "checks": is_configuring and must_fail and not would_change,
+            }
         parts = {
             "packages": list_rows(plan.package_steps),
             "install": plan.install_rows,
             "tools": self._settings.plan.install_rows,
             "settings": self._settings.first_rows,
         }
-        steps = [*plan.steps, *self._settings.plan.steps]
+        steps = [*plan.steps, *self._settings.plan.steps, *self._command.steps]
         if not is_configuring:
             steps = [*plan.install_steps, *self._settings.plan.install_steps]
         watches = self._plan_watches() if is_watched else []
@@ -159,7 +168,7 @@ class RunPlan:
         health = self._decision.health
         if self._action.is_check_mode and (self.install_rows or self._list_config_rows() or self._settings.chores):
             return CHECK_MODE_OUTCOME
-        if self.has_work or self._history.last_plan:
+        if self.has_work or self._history.last_plan or (self._command.changes and not health.errors):
             return "The plan was carried out." if "config" in self._action.tags else "The tag config was left out."
         if health.errors:
             return format_list("Nothing to change, but the cluster is not healthy.", format_findings(health.errors))

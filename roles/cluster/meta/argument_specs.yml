@@ -30,6 +30,11 @@ argument_specs:
         description: >-
           V(true) does not take a failed change back. In your own play, the role then warns and the play goes on, so that later roles can
           complete the change. See C(docs/systems/take-back.md).
+      ha_metrics_directory:
+        type: str
+        description: >-
+          The directory of node_exporter's textfile collector, such as C(/var/lib/prometheus/node-exporter). Each node then writes its
+          health there every minute. See C(docs/systems/monitoring.md).
       ha_no_log:
         type: bool
         description: V(false) shows the results of tasks that may have secrets. Use it only to find a fault.

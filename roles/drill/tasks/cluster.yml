@@ -33,6 +33,13 @@
 - name: Run the drills
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/series.yml"
 
+- name: Note the result on the nodes, for steadfast-health
+  steadfast.ha.drill_step:
+    phase: record
+  loop: "{{ query('steadfast.ha.drill_pending', 'nodes') }}"
+  delegate_to: "{{ item }}"
+  become: "{{ __drill_become }}"
+
 - name: Show the verdict of the drills, or go on to the next cluster
   steadfast.ha.drill_step:
     phase: end

@@ -12,7 +12,7 @@
   ansible.builtin.include_tasks: carry_out.yml
   when:
     - not __cluster_plan.is_watched
-    - __cluster_plan.installs or __cluster_plan.prepares or __cluster_plan.changes or __cluster_plan.checks
+    - __cluster_plan.installs or __cluster_plan.prepares or __cluster_plan.changes or __cluster_plan.checks or 'health_command' in __cluster_plan.phases
 
 - name: Carry out the plan in the same way, and take the change back if it does harm
   ansible.builtin.include_tasks: ../../cluster/tasks/transaction.yml

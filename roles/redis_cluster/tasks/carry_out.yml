@@ -25,3 +25,7 @@
     - name: Check that clients are served
       ansible.builtin.include_tasks: ../../cluster/tasks/health.yml
       when: __cluster_plan.checks
+
+    - name: Install steadfast-health, or update it
+      steadfast.ha.health_command:
+      when: "'health_command' in __cluster_steps"

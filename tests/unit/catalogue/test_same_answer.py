@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The example of every rule goes through plan, verify and check-up. All that have its facts have to name it."""
+"""The example of every rule goes through plan, verify, check-up and steadfast-health. All with its facts name it."""
 
 from __future__ import annotations
 
@@ -14,6 +14,7 @@ from typing import Any
 
 import pytest
 from checkup_world import list_findings
+from health_nodes import judge_nodes, list_rules
 from module_utils.catalogue.acceptance import Acceptance
 from module_utils.catalogue.facts import NODE_PARTS
 from module_utils.catalogue.finding import Finding
@@ -21,6 +22,8 @@ from module_utils.catalogue.rule import Rule
 from module_utils.checkup.estate import Estate
 from module_utils.checkup.readers import READERS
 from module_utils.checkup.report import Report, build_report
+from module_utils.health.judge import list_node_rules
+from module_utils.health.reading import load_monitor
 from module_utils.pipeline.planning.assessment import collect_facts, collect_planned_facts, decide_plan, verify_cluster
 from module_utils.pipeline.refusal import RefusalError, Verdict
 from module_utils.pipeline.system import AnySystem
@@ -66,6 +69,15 @@ HARMLESS_EXAMPLES = {
     ("tomcat", "idle-timeouts-differ"): "only single requests fail",
     ("tomcat", "slow-page-fails-over"): "only single requests fail",
 }
+#: These examples break their rule in a way that steadfast-health cannot see on one node. It sees other ways.
+NEEDS_TWO_NODES = {
+    ("elasticsearch", "copies-on-one-machine"),
+    ("heartbeat", "running-configs-differ"),
+    ("heartbeat", "two-holders"),
+    ("redis_cluster", "replica-beside-master"),
+}
+#: A node reports these where verify, which has also read the other node, names the same fault by another rule.
+ONLY_ON_NODES = {"check-fails-on-member", "failed-member", "replica-beside-master", "too-many-votes-expected"}
 
 
 def build_scene(name: str, rule: str, directory: Path) -> Scene:
@@ -169,6 +181,11 @@ def test_all_that_have_the_facts_name_the_rule(name: str, rule_name: str, tmp_pa
     expected = [place for place, parts in PARTS.items() if set(rule.needs) <= parts and place not in scene.blind]
     assert [place for place in PARTS if levels[place]] == expected
     assert len({frozenset(levels[place]) for place in expected}) == 1, levels
+
+    on_nodes = list_rules(judge_nodes(name, scene))
+    assert on_nodes - {finding.rule for finding in verdict.findings} <= ONLY_ON_NODES
+    if levels["verify"] and rule in list_node_rules(load_monitor(name)):
+        assert (rule_name in on_nodes) != ((name, rule_name) in NEEDS_TWO_NODES)
 
     outages = [finding for finding in select(verdict.findings, rule) if finding.is_outage]
     # What an operator has asked for passes only if the cluster would still survive each loss.

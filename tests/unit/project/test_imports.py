@@ -45,6 +45,7 @@ LAYERS = (
     "node",
     "systems",
     "checkup",
+    "health",
 )
 #: The same for the parts of a system. The types name those of the parsers, and the parsers use the types.
 SYSTEM_LAYERS = {

@@ -26,6 +26,7 @@ CONTROLLER_ONLY = (
     "drill/engine/*",
     "drill/report/*",
     "drill/profile.py",
+    "health/plan.py",
     "node/config.py",
     "node/health.py",
     "node/lockout.py",

@@ -132,7 +132,9 @@ class CollectionCopy:
         owners = iter((os.getuid(), os.getgid()))
         node_files.write_text(re.sub('"root"', lambda _match: f'"{next(owners)}"', node_files.read_text()))
         node_info = self.root / "plugins/modules/node_info.py"
-        node_info.write_text(node_info.read_text().replace("**read_state(", f"**{NODE} or read_state("))
+        # steadfast-health would be installed on this machine.
+        text = node_info.read_text().replace("query and read_installed(query)", "None")
+        node_info.write_text(text.replace("**read_state(", f"**{NODE} or read_state("))
         self.set_package_errors()
         self.set_state(build_state(system))
         self.append("change/validate.py", VALIDATE)

@@ -145,7 +145,7 @@ _CLOCKS_DIFFER: Rule[Any, Any] = Rule(
 
 
 def _check_firewalls(facts: AnyFacts) -> Iterator[Outcome]:
-    if len(facts.hosts) < 2:
+    if len(facts.hosts) + len(facts.unread_hosts) < 2:
         return
     for member in facts.members:
         machine = facts.machines[member.host]

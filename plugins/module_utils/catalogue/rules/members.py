@@ -20,7 +20,8 @@ MEMBER_UNKNOWN = "member-unknown"
 def check_stopped(facts: AnyFacts) -> Iterator[Finding]:
     """Yield the members that are configured and do not run. What that costs is for the rules of the system to say."""
     remedy = ""
-    if not facts.running:
+    is_down = not (facts.running or facts.unread_hosts)
+    if is_down:
         remedy = f"If it is not set up yet, run steadfast.ha.{facts.system}. Otherwise read its log, and start it"
     for member in facts.members:
         if member.pid:
@@ -33,9 +34,9 @@ def check_stopped(facts: AnyFacts) -> Iterator[Finding]:
             subject=member.label,
             instance=member.instance,
             command=f"systemctl status {units}" if units and not member.manual_stop else "",
-            is_intended=bool(member.manual_stop and facts.running),
+            is_intended=bool(member.manual_stop) and not is_down,
             critical_hosts=(),
-            stake=None if facts.running else "service",
+            stake="service" if is_down else None,
             remedy="Until then it cannot take over" if member.manual_stop else remedy,
         )
 

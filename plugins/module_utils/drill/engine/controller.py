@@ -172,6 +172,12 @@ def find_failure(machine: Machine) -> str:
     return ""
 
 
+def has_passed(machine: Machine) -> Optional[bool]:
+    """Return whether all drills of the present cluster have passed; None if it had none."""
+    verdicts = {verdict for run, verdict in machine.verdicts.items() if run not in machine.earlier_runs}
+    return verdicts <= set(_GOOD) and not machine.error if verdicts else None
+
+
 def _describe_steps_left(machine: Machine) -> str:
     titles = [f"'{format_title(step)}'" for drill in machine.queue for step in drill["steps"]]
     titles = titles[len(machine.step_verdicts) :] if machine.settings.may_break else []

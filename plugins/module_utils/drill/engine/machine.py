@@ -94,7 +94,11 @@ def begin_next_cluster(machine: Machine) -> Machine:
     """Return the machine that follows one that has ended. The verdicts add up."""
     following = begin_series(machine.following[0])
     return replace(
-        following, following=machine.following[1:], verdicts=machine.verdicts, partial_runs=machine.partial_runs
+        following,
+        following=machine.following[1:],
+        verdicts=machine.verdicts,
+        earlier_runs=list(machine.verdicts),
+        partial_runs=machine.partial_runs,
     )
 
 

@@ -118,6 +118,8 @@ class Machine:
     faults: list[ActiveFault] = field(default_factory=list)
     #: id of a run in the report -> its verdict
     verdicts: dict[str, str] = field(default_factory=dict)
+    #: those of ``verdicts`` that belong to earlier clusters
+    earlier_runs: list[str] = field(default_factory=list)
     #: the runs that are "untested" only for a service without a probe
     partial_runs: list[str] = field(default_factory=list)
     #: Why the series ends early. What is broken is healed first.

@@ -66,6 +66,7 @@ def _list_steps(host: str, state: Any, request: Request) -> list[Step]:
     rows = [
         ("stop", removal["units"], "the service ends"),
         ("remove VIPs", removal["addresses"], "no answer there"),
+        ("remove its health check", ["steadfast-health"] if state["has_health_command"] else [], "nothing"),
         ("remove packages", [f"{len(removal['packages'])}, see above"] if removal["packages"] else [], "nothing"),
         ("remove files", [f"{len(removal['paths'])}, see above"] if removal["paths"] else [], "nothing"),
         ("restore files", removal["restored"], "nothing"),

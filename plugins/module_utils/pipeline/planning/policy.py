@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from ...catalogue.acceptance import Acceptance
 from ...catalogue.finding import Finding
@@ -13,7 +14,9 @@ from ...catalogue.output import format_findings, format_not_checked
 from ...catalogue.remedy import Variables, fit_remedy
 from ...catalogue.rule import Results
 from ..refusal import Verdict
-from ..system import AnySystem
+
+if TYPE_CHECKING:  # The command steadfast-health has no use for the steps of a system.
+    from ..system import AnySystem
 
 
 def judge_plan(planned: Results, running: Results, gates: Sequence[Finding], acceptance: Acceptance) -> Verdict:

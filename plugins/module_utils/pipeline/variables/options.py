@@ -6,9 +6,8 @@ from __future__ import annotations
 
 import copy
 from collections.abc import Callable, Iterable, Mapping
+from functools import partial
 from typing import Any, TypedDict
-
-from ansible.module_utils.common import validation
 
 from ..errors import ErrorMessage, ValidationError, raise_errors, suggest
 from .addresses import expand_address, strip_prefixes
@@ -25,15 +24,24 @@ class Option(TypedDict, total=False):
     options: dict[str, Option]
 
 
+def _convert_as_ansible(kind: type, value: object) -> object:
+    """steadfast-health builds the declared locations of Pacemaker on a node, where there is no Ansible."""
+    if type(value) is kind:
+        return value
+    from ansible.module_utils.common import validation  # noqa: PLC0415 - see above
+
+    return getattr(validation, f"check_type_{kind.__name__}")(value)
+
+
 #: type -> its name in an error, and its conversion. That of Ansible for a path would expand ~ on the controller.
 _TYPES: dict[str, tuple[str, Callable[[Any], Any]]] = {
     "str": ("a single value", str),
     "path": ("a single value", str),
-    "int": ("a whole number", validation.check_type_int),
-    "float": ("a number", validation.check_type_float),
-    "bool": ("true or false", validation.check_type_bool),
-    "list": ("a list", validation.check_type_list),
-    "dict": ("a dictionary", validation.check_type_dict),
+    "int": ("a whole number", partial(_convert_as_ansible, int)),
+    "float": ("a number", partial(_convert_as_ansible, float)),
+    "bool": ("true or false", partial(_convert_as_ansible, bool)),
+    "list": ("a list", partial(_convert_as_ansible, list)),
+    "dict": ("a dictionary", partial(_convert_as_ansible, dict)),
 }
 _QUOTE_ADVICE = {
     "dict": ". If it is a text with ': ' or in { }, put it into quotes",

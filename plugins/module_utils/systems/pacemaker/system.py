@@ -12,6 +12,7 @@ from .change.gates import GATES, is_replica_needed
 from .change.plan import plan_change
 from .change.transaction import TRANSACTION
 from .config.layout import DEFAULT_LAYOUT, complete_layout
+from .config.nodes import build_expectation
 from .config.packages import list_packages
 from .config.params import parse_params
 from .config.render import (
@@ -61,11 +62,22 @@ def build_state_arguments(query: StateQuery[Params]) -> Arguments:
     }
 
 
+def build_health_arguments(query: StateQuery[Params]) -> Arguments:
+    """Return what verify expects of a node. See check_cluster.yml."""
+    arguments = {**build_expectation(), **build_state_arguments(query)}
+    if params := query.params:
+        arguments.update(
+            tolerates=params["tolerates"], expected_resources=params["expected_resources"], declared=params["declared"]
+        )
+    return arguments
+
+
 PACEMAKER: System[Params, State, Values, Config, Validation] = System(
     name="pacemaker",
     templates=(COROSYNC_CONF, CIB_XML, ENVIRONMENT, BOOT_DELAY, GUARD_DROP_IN, SBD_FILE, SBD_DROP_IN),
     parse_params=parse_params,
     build_state_arguments=build_state_arguments,
+    build_health_arguments=build_health_arguments,
     compute_values=compute_values,
     render_config=render_config,
     check_configs=check_configs,

@@ -100,7 +100,7 @@ def _has_other_machine(facts: ElasticsearchFacts) -> bool:
         for member in facts.members
         if not member.files or is_data_node(describe_node(member.host, member.files))
     }
-    return len(hosts) + len(facts.absent) > 1
+    return len(hosts) + len(facts.absent) + len(facts.unread_hosts) > 1
 
 
 def _check_replicas(facts: ElasticsearchFacts) -> Iterator[Finding]:

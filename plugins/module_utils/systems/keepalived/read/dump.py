@@ -12,7 +12,7 @@ import re
 import shutil
 import signal
 import time
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from typing import Any, NamedTuple, Optional, TypeVar
 
 from ....host.files import read_text
@@ -34,8 +34,15 @@ _HAS_NOT_RUN = re.compile(r"Init state = INIT(/RELOAD)?\n")
 _T = TypeVar("_T")
 
 
-def request_dump(run: Run, pid: int, timeout_s: float) -> Optional[dict[str, InstanceState]]:
-    """Return the instances by name, or None if the daemon writes no dump in time. Raises HostError and OSError."""
+def request_dump(
+    run: Run, pid: int, timeout_s: float, current: Collection[str] = ()
+) -> Optional[dict[str, InstanceState]]:
+    """Return the instances by name, or None if the daemon writes no dump in time. Raises HostError and OSError.
+
+    ``current`` are the names of the dumps that need not be written again.
+    """
+    if "keepalived.json" in current and (instances := _read_present(pid, "keepalived.json", parse_dump)):
+        return instances
     program = shutil.which("keepalived") or read_program(pid)
     if reason := describe_unsafe_command([program]):
         raise HostError(format_refusal("keepalived has to be asked", reason))
@@ -56,16 +63,21 @@ class DataDump(NamedTuple):
     without_socket: dict[str, str]
 
 
-def request_details(pid: int, timeout_s: float) -> Optional[DataDump]:
+def request_details(pid: int, timeout_s: float, current: Collection[str] = ()) -> Optional[DataDump]:
     """Return the checks and sockets of the daemon; None without an answer."""
+    if "keepalived.data" in current and (details := _read_present(pid, "keepalived.data", parse_details)):
+        return details
     try:
         return _request_file(pid, signal.SIGUSR1, "keepalived.data", timeout_s, parse_details)
     except (HostError, OSError):
         return None
 
 
-def request_misc_programs(pid: int, timeout_s: float) -> Optional[list[str]]:
+def request_misc_programs(pid: int, timeout_s: float, current: Collection[str] = ()) -> Optional[list[str]]:
     """Return the program of each ``MISC_CHECK`` that the daemon runs; None without an answer."""
+    name = "keepalived_check.data"
+    if name in current and (programs := _read_present(pid, name, _parse_misc_programs)):
+        return programs
     texts = [""]
 
     def parse(text: str) -> list[str]:
@@ -73,10 +85,24 @@ def request_misc_programs(pid: int, timeout_s: float) -> Optional[list[str]]:
         texts.append(text)
         if "------< LVS Topology >------" not in text or text != texts[-2]:
             raise HostError("keepalived_check.data is not complete")
-        return re.findall(r"(?m)^ +script = '([^']*)'", text)
+        return _parse_misc_programs(text)
 
     try:
-        return _request_file(pid, signal.SIGUSR1, "keepalived_check.data", timeout_s, parse)
+        return _request_file(pid, signal.SIGUSR1, name, timeout_s, parse)
+    except (HostError, OSError):
+        return None
+
+
+def _parse_misc_programs(text: str) -> list[str]:
+    return re.findall(r"(?m)^ +script = '([^']*)'", text)
+
+
+def _read_present(pid: int, name: str, parse: Callable[[str], _T]) -> Optional[_T]:
+    """Return the newest dump of this name, parsed; None if there is none, or if it is not complete."""
+    paths = [f"/proc/{pid}/root/{directory}/{name}" for directory in _DUMP_DIRECTORIES]
+    times = {path: version[1] for path in paths if (version := _read_inode_and_mtime(path))}
+    try:
+        return parse(read_text(max(times, key=times.__getitem__))) if times else None
     except (HostError, OSError):
         return None
 

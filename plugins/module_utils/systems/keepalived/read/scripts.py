@@ -13,6 +13,7 @@ from typing import Optional
 
 from ....catalogue.finding import Finding
 from ....catalogue.rules.root_commands import check_root_command
+from ....host.accounts import build_command_as, find_account
 from ....host.process import Run
 from ....host.scripts import find_missing_interpreter
 from ....trust.commands import is_root
@@ -107,6 +108,7 @@ def _check_script(run: Run, line: Statement, program: str, user: str) -> Optiona
 
 def _may_execute(run: Run, user: str, path: str) -> bool:
     """Return whether a user may run a program. A user that does not exist yet is tested as 'nobody'."""
-    if is_root(user) or os.geteuid() or not shutil.which("runuser"):
+    if is_root(user) or os.geteuid() or not shutil.which("setpriv"):
         return True
-    return run(["runuser", "--user", user if has_user(user) else "nobody", "--", "test", "-x", path])[0] == 0
+    # runuser would log a session.
+    return run(build_command_as(find_account(user if has_user(user) else "nobody"), ["test", "-x", path]))[0] == 0

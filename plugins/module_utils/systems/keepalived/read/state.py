@@ -39,6 +39,7 @@ from ..config.routers import list_vips, read_routers
 from ..rules.node import list_problems
 from ..types import State
 from .config_test import check_present_file
+from .current_dumps import list_current_dumps
 from .drop_rules import add_drop_rules
 from .dropped import find_dropped_misc_checks, find_dropped_scripts, list_misc_checks
 from .dump import DataDump, find_lost_interfaces, request_details, request_dump, request_misc_programs
@@ -69,6 +70,8 @@ class Daemon:
     config_dir: str
     #: None: ask the unit
     pid: Optional[int] = None
+    #: whether it is asked only if it has logged something since its last answer
+    reuses_dumps: bool = False
 
 
 def read_state(
@@ -209,9 +212,10 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
     }
     if not pid:
         return _Reading(state, document, header)
-    state = _add_daemon_state(run, state, bool(routers or unreadable), neighbour_timeout_s)
-    details = request_details(pid, _DUMP_TIMEOUT_S) if state["instances"] else None
-    _add_checks(state, document, details)
+    current = list_current_dumps(run, name, pid) if daemon.reuses_dumps else []
+    state = _add_daemon_state(run, state, bool(routers or unreadable), neighbour_timeout_s, current)
+    details = request_details(pid, _DUMP_TIMEOUT_S, current) if state["instances"] else None
+    _add_checks(state, document, details, current)
     if details:
         state["lost_interfaces"] = find_lost_interfaces(details, links)
     state["problems"] = list_problems(state)
@@ -222,7 +226,7 @@ def _read_runtime(run: Run, daemon: Daemon, holds: Sequence[str], neighbour_time
     return _Reading(state, document, header)
 
 
-def _add_checks(state: State, document: Document, details: Optional[DataDump]) -> None:
+def _add_checks(state: State, document: Document, details: Optional[DataDump], current: Collection[str]) -> None:
     """Add which checks the daemon runs, and which of them fail."""
     if state["instances"] and details is None:
         state["not_checked"].append("keepalived does not report its sockets and the results of its checks")
@@ -230,7 +234,7 @@ def _add_checks(state: State, document: Document, details: Optional[DataDump]) -
     if details:
         state["script_failures"] += find_dropped_scripts(document, state["instances"], details.loaded)
     if calls := list_misc_checks(document):
-        programs = request_misc_programs(state["pid"], _DUMP_TIMEOUT_S)
+        programs = request_misc_programs(state["pid"], _DUMP_TIMEOUT_S, current)
         if programs is None:
             state["not_checked"].append("keepalived does not report the checks of its real servers")
         else:
@@ -254,13 +258,16 @@ def _name_unit(word: str) -> str:
     return name if name in TEST_COMMANDS else ""
 
 
-def _add_daemon_state(run: Run, state: State, expects_instances: bool, neighbour_timeout_s: float) -> State:
+def _add_daemon_state(
+    run: Run, state: State, expects_instances: bool, neighbour_timeout_s: float, current: Collection[str]
+) -> State:
     """Return the state with the instances that the running keepalived reports.
 
     It is asked even if its file has no instance, because it may have loaded an older file.
     """
+    timeout_s = _DUMP_TIMEOUT_S if expects_instances else _SHORT_DUMP_TIMEOUT_S
     try:
-        instances = request_dump(run, state["pid"], _DUMP_TIMEOUT_S if expects_instances else _SHORT_DUMP_TIMEOUT_S)
+        instances = request_dump(run, state["pid"], timeout_s, current)
     except (HostError, OSError) as error:
         return {**state, "error": str(error)}
     if not instances and expects_instances:

@@ -74,7 +74,7 @@ def _explain_useless_check(facts: KeepalivedFacts, host: str, files: Files, chec
 def _check_tracking(facts: KeepalivedFacts) -> Iterator[Finding]:
     """It is not known whether there is a service: an address may be only a gateway."""
     for host, files, router in list_routers(facts.members):
-        if router["name"] in files["unchecked_instances"] and len(facts.hosts) > 1:
+        if router["name"] in files["unchecked_instances"] and len(facts.hosts) + len(facts.unread_hosts) > 1:
             text = f"{router['name']} tracks no script, process or file"
             yield Finding(host, text, get_location(router), router["name"])
 

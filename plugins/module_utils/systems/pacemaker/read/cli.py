@@ -14,10 +14,8 @@ import os
 import shutil
 import tempfile
 from collections.abc import Callable, Iterator, Sequence
-from typing import Optional
+from typing import TYPE_CHECKING, Optional
 from xml.etree.ElementTree import Element, ParseError, fromstring
-
-from ansible.module_utils.basic import AnsibleModule
 
 from ....host import systemd
 from ....host.files import read_text
@@ -30,6 +28,9 @@ from ..config.cib.elements import complete_unit_name, to_text
 from ..config.layout import Layout, get_cib_path, list_agent_paths
 from ..config.status import Status
 from .status import Move, parse_moves, parse_status, parse_tool_output
+
+if TYPE_CHECKING:
+    from ansible.module_utils.basic import AnsibleModule
 
 #: (arguments, standard input) -> (exit code, output, error output)
 RunWithInput = Callable[[Sequence[str], Optional[str]], "tuple[int, str, str]"]

@@ -7,7 +7,6 @@ from __future__ import annotations
 import json
 import os
 import re
-import tempfile
 
 from ....catalogue.facts import NODE_PARTS
 from ....catalogue.reader import Reader
@@ -21,9 +20,8 @@ from ....pipeline.errors import ValidationError
 from ..config.cib.export import Export
 from ..config.layout import DEFAULT_LAYOUT, complete_layout, get_config_path
 from ..config.nodes import build_expectation
-from ..rules.gate import check_node
 from ..types import NodeExport, PacemakerMember, State
-from .cli import Cli
+from .inspection import build_cli, hide_secrets
 from .members import list_members
 from .state import Query, read_state
 
@@ -36,11 +34,6 @@ AGENT_PACKAGES = (
     "fence-agents",
     "fence-agents-all",
 )
-
-
-def build_cli(node: Inspector) -> Cli:
-    """Return Pacemaker's tools. None that a check-up uses reads its standard input."""
-    return Cli(lambda arguments, _stdin: node.run(arguments), tempfile.gettempdir())
 
 
 def find_states(node: Inspector) -> list[State]:
@@ -62,19 +55,8 @@ def find_states(node: Inspector) -> list[State]:
     peers = list_members(state)[0].peers
     if peers and all(peer.startswith("127.") for peer in peers) and not state["cib"]["resources"]:
         return []  # the example of Debian's package
-    _hide_secrets(node, state)
+    hide_secrets(node, state)
     return [state]
-
-
-def _hide_secrets(node: Inspector, state: State) -> None:
-    """A run needs these values to plan a reload, and hides its states. Those of a check-up are not hidden."""
-    for key in state["corosync"]["file"]["secret_keys"]:
-        for settings in (state["corosync"]["loaded"], state["corosync"]["file"]["keys"]):
-            if key in settings:
-                settings[key] = node.hide(settings[key])
-    for failure in state["failures"]:
-        failure["reason"] = node.mask(failure["reason"])
-    state.update(check_node(state))
 
 
 def read_export(node: Inspector, member: PacemakerMember) -> NodeExport:

@@ -52,6 +52,11 @@ def _list_hosts(copies: Iterable[Copy]) -> list[str]:
     return list(dict.fromkeys(copy.host for copy in copies if copy.host))
 
 
+def _name_host(copy: Copy) -> str:
+    """A host that was not read is known by its address."""
+    return copy.host or copy.machine
+
+
 def _compute_least_share(masters: int, candidates: Counter[str]) -> int:
     """Return the most masters on one machine, when they are spread as well as the instances allow."""
     shares = range(1, masters)
@@ -158,7 +163,7 @@ def _check_replicas_beside(facts: RedisFacts) -> Iterator[Finding]:
             text = "masters and their replicas cannot be kept on different machines: they fail together"
             yield Finding("", text, level="medium" if len(counts) == 1 else None, remedy="Add machines")
         return
-    has_one_machine = len({place["machine"] for place in list_places(facts)}) == 1
+    has_one_machine = len({place["machine"] for place in list_places(facts)}) == 1 and not facts.unread_hosts
     for shard in list_shards(facts):
         master = shard.master
         if {replica.machine for replica in shard.working_replicas} == {master.machine}:
@@ -167,7 +172,7 @@ def _check_replicas_beside(facts: RedisFacts) -> Iterator[Finding]:
                 f"{master.name} and all its replicas are on {master.machine}",
                 instance=master.member.instance if master.member else "",
                 is_intended=has_intended_gaps(facts),
-                critical_hosts=_list_hosts([master]),
+                critical_hosts=[_name_host(master)],
                 level="medium" if has_one_machine else None,
             )
 
@@ -205,7 +210,7 @@ def _check_lone_masters(facts: RedisFacts) -> Iterator[Finding]:
                 f"{master.name} has {shard.slots} slots, and no replica in sync",
                 instance=master.member.instance if master.member else "",
                 is_intended=has_intended_gaps(facts),
-                critical_hosts=_list_hosts([master]),
+                critical_hosts=[_name_host(master)],
                 level=None if has_replicas or has_failed else "medium",
             )
 
@@ -244,7 +249,7 @@ def _check_failover(facts: RedisFacts) -> Iterator[Finding]:
                 member.instance,
                 command="" if member.is_drained else format_config_set(member, NO_FAILOVER, "no"),
                 is_intended=member.is_drained,
-                critical_hosts=_list_hosts([master]) if master else (),
+                critical_hosts=[_name_host(master)] if master else (),
                 level=None if master or is_everywhere else "medium",
                 remedy=f"It is drained. {advise_undrain(member.host)}" if member.is_drained else "",
             )

@@ -1,0 +1,15 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+major_changes:
+  - >-
+    all systems - each node gets the command ``steadfast-health``, and a timer that runs it once a minute. It says whether the node serves and could
+    take over, with the exit codes of Nagios. The next run installs it, and restarts no daemon for that.
+  - >-
+    all systems - ``ha_metrics_directory`` writes that result for node_exporter. One file of alert rules and one dashboard serve all systems.
+    See ``docs/systems/monitoring.md``.
+
+minor_changes:
+  - drill - a series notes its time and its result on the nodes, for ``steadfast-health``.
+  - keepalived - ``examples/prometheus/keepalived-exporter.conf`` lets an exporter read the status files in the sandbox.

@@ -1,0 +1,54 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the command steadfast-health reads and judges on a node."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from ....catalogue.monitor import COMPARING_RULES, USUAL_PARTS, Monitor, Service, list_vip_services
+from ....host.inspection import Inspector
+from ....pipeline.types import select_keys
+from ..rules.catalogue import RULES
+from ..types import Expectation, State
+from .inspection import build_cli, hide_secrets
+from .members import list_members
+from .state import Query, read_state
+
+
+def _read_state(node: Inspector, arguments: Mapping[str, Any]) -> State:
+    """The part slow simulates the loss of this node. It runs no fence agent, and asks no provider."""
+    query = Query(arguments["layout"], select_keys(Expectation, arguments), (*USUAL_PARTS, "slow"))
+    state = read_state(node, build_cli(node), query)
+    hide_secrets(node, state)
+    return state
+
+
+def _list_services(state: State) -> list[Service]:
+    """Rules judge an address that is switched off, or that a clone puts on several nodes."""
+    member = list_members(state)[0]
+    addresses = [
+        local["address"]
+        for name, local in state["local"].items()
+        if (resource := state["resources"].get(name)) and (resource["cloned"] or resource["target_role"] == "Stopped")
+    ]
+    vips = [vip for vip in member.vips if vip.partition("/")[0] not in addresses]
+    return list_vip_services(replace(member, vips=vips), "no-takeover")
+
+
+MONITOR: Monitor[State] = Monitor(
+    read_state=_read_state,
+    list_members=list_members,
+    list_services=_list_services,
+    rules=RULES,
+    verify_only=(*COMPARING_RULES, "cluster-split", "fence-device-unreachable", "service-port-taken"),
+    blocking_rules=(
+        "no-quorum",
+        "daemon-missing",
+        "resource-cannot-start",
+        "agent-cannot-run",
+        "service-config-invalid",
+    ),
+)
