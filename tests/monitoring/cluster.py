@@ -23,7 +23,7 @@ PAGE = ROOT / "docs" / "systems" / "monitoring.md"
 #: With this, timer, scrapes and the wait of the alerts are six times as fast. It then proves no time.
 IS_QUICK = bool(os.environ.get("QUICK"))
 #: seconds within which an alert has to fire, or to end
-LIMIT_S = 120 if IS_QUICK else 300
+LIMIT_S = 100 if IS_QUICK else 300
 _QUICK_TIMER = "/etc/systemd/system/steadfast-health.timer.d/quick.conf"
 _GET = (
     "import sys, urllib.request; print(urllib.request.urlopen('http://localhost:9090' + sys.argv[1]).read().decode())"
@@ -111,7 +111,7 @@ class MonitoredExample(Example):
             return dict(zip(nodes, pool.map(lambda node: self.lab.execute(node, "steadfast-health"), nodes)))
 
     def describe_nodes(self) -> str:
-        return "".join(output for _code, output in self.ask_nodes().values())
+        return "\n".join(output for _code, output in self.ask_nodes().values())
 
     def sort_by_vip(self, nodes: list[str]) -> list[str]:
         """Return the nodes, with the one that has the VIP at the end."""

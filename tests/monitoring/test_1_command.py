@@ -76,6 +76,11 @@ def test_it_is_cheap_and_silent_and_shows_no_secret(example: MonitoredExample) -
         ] == []
 
 
+def test_a_second_run_changes_nothing(example: MonitoredExample) -> None:
+    assert not has_changed(run_verb(example, ""))
+
+
+@pytest.mark.only_for("keepalived")
 def test_a_run_installs_it_again_and_restarts_nothing(example: MonitoredExample) -> None:
     """Then the node is like one of version 3.0.0."""
     node = example.nodes[0]

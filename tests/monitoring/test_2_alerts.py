@@ -7,6 +7,7 @@ from __future__ import annotations
 import json
 import re
 import time
+from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 from steadfast_matrix.load import choose_client, run_client
@@ -24,6 +25,7 @@ _CHANGES = {
     "tomcat": {"tomcat_unit_extra": "LimitNPROC=4096"},
     "elasticsearch": {"elasticsearch_unit_extra": "LimitNPROC=8192"},
 }
+_NO_WAIT = "redis_cluster_settle_timeout=10"
 #: in which each node is read, scraped and judged once more
 _ROUND_S = 20 if IS_QUICK else 100
 
@@ -44,8 +46,10 @@ def test_a_lost_standby_fires_and_its_repair_ends_that(example: MonitoredExample
     for node in nodes:
         example.lab.power_off(node) if loss.start == POWER else example.run(node, loss.start)
     try:
-        wait_for(lambda: "SteadfastNoStandby" in list_names(example, "firing"), "the alert")
-        fired_s = time.time() - started
+        with ThreadPoolExecutor() as pool:
+            verification = pool.submit(example.run_playbook, f"steadfast.ha.{example.system}_verify", "-e", _NO_WAIT)
+            wait_for(lambda: "SteadfastNoStandby" in list_names(example, "firing"), "the alert")
+            fired_s = time.time() - started
         alerts = example.list_alerts("firing")
     finally:
         print(example.describe_nodes())
@@ -54,6 +58,7 @@ def test_a_lost_standby_fires_and_its_repair_ends_that(example: MonitoredExample
     ended_s = example.wait_until_calm()
     print(f"fired after {fired_s:.0f} s, ended after {ended_s:.0f} s")
     assert fired_s < 300
+    assert verification.result()[0], "verify has to fail, too"
     for alert in alerts:
         print(alert["labels"]["alertname"], alert["annotations"])
         assert alert["labels"]["alertname"] not in ("SteadfastNotServed", "SteadfastTwoHolders")

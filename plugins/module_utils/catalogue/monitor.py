@@ -67,8 +67,7 @@ class Monitor(Generic[StateT]):
 def list_vip_services(member: Member[Any, Any], standby_rule: str) -> list[Service]:
     """Return a service for each VIP. Without any, one for all that the cluster runs."""
     vips = sorted({vip.partition("/")[0] for vip in member.vips if "fe80:" not in vip})
+    is_ready = bool(member.pid) and member.can_serve
     if not vips:
-        return [Service("services", member.is_serving, member.can_serve, standby_rule=standby_rule)]
-    return [
-        Service(vip, vip in member.held_vips, member.can_serve, vip in member.held_vips, standby_rule) for vip in vips
-    ]
+        return [Service("services", member.is_serving, is_ready, standby_rule=standby_rule)]
+    return [Service(vip, vip in member.held_vips, is_ready, vip in member.held_vips, standby_rule) for vip in vips]

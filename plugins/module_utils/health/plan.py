@@ -51,7 +51,7 @@ def parse_metrics_directory(value: object) -> str:
             f"{METRICS_VARIABLE}: {value!r} is not an absolute path. Name the directory of node_exporter's textfile "
             "collector, such as /var/lib/prometheus/node-exporter"
         )
-        raise ValidationError(ErrorMessage(message, "invalid-path"))
+        raise ValidationError(ErrorMessage(message, "wrong-format"))
     return value.rstrip("/")
 
 

@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 import os
-from typing import Any, Optional, TypedDict
+from typing import Any, Optional, TypedDict, cast
 
 from ..host.client import Endpoint
 from ..host.files import read_text
@@ -70,10 +70,7 @@ def read_settings(name: str) -> Settings:
     """Raises HostError for a file that is missing or damaged, NewerFormatError, and OSError."""
     path = get_settings_path(name)
     try:
-        settings: Settings = parse_stored(read_text(path), path, _FORMAT)
-        is_complete = set(settings) == set(Settings.__annotations__)
-    except (ValueError, TypeError):
-        is_complete = False
-    if not is_complete:
-        raise HostError(f"{path} is damaged. Run steadfast.ha.{get_system(name)}, which writes it again")
-    return settings
+        content = parse_stored(read_text(path), path, _FORMAT)
+        return cast(Settings, {key: content[key] for key in Settings.__annotations__})
+    except (ValueError, TypeError, KeyError):
+        raise HostError(f"{path} is damaged. Run steadfast.ha.{get_system(name)}, which writes it again") from None

@@ -5,14 +5,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, cast
 
 from ....catalogue.monitor import COMPARING_RULES, USUAL_PARTS, Monitor, Service
 from ....host.inspection import Inspector
 from ..config import service
 from ..rules.catalogue import RULES
 from ..rules.node import check_node
-from ..types import State
+from ..types import ServiceOptions, State
 from .local import LocalNode, locate_node
 from .members import list_members, list_served
 from .secrets import add_generated_login
@@ -21,7 +21,8 @@ from .state import read_state
 
 def _read_state(node: Inspector, arguments: Mapping[str, Any]) -> State:
     """It writes no test document: each would create an index, and so give work to the master."""
-    local = LocalNode(node.run, arguments["user"], arguments["password"] or "", service.Service.from_options(arguments))
+    unit = service.Service.from_options(cast(ServiceOptions, arguments))
+    local = LocalNode(node.run, arguments["user"], arguments["password"] or "", unit)
     local = add_generated_login(locate_node(local))
     node.hide(local.password)
     state = read_state(local, check_node, 0, USUAL_PARTS)
