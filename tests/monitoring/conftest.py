@@ -29,7 +29,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
         metafunc.parametrize("cell", cells, ids=lambda cell: f"{system}-{cell.fault.name}-{cell.node}")
     else:
         only = metafunc.definition.get_closest_marker("only_for")
-        if not only or only.args == (system,):
+        if not only or system in only.args:
             metafunc.parametrize("system", [system])
 
 

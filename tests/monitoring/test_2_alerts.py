@@ -124,7 +124,7 @@ def test_two_holders_and_none_fire(example: MonitoredExample) -> None:
             example.run(node, "systemctl start nginx")
 
 
-@pytest.mark.only_for("keepalived")
+@pytest.mark.only_for("keepalived", "redis_cluster")
 def test_a_drill_is_reported_and_fires_nothing(example: MonitoredExample) -> None:
     started = time.time()
     series = [{"fault": "service_stop", "target": "holder"}, {"fault": "service_start", "target": "last"}]
