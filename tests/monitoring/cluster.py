@@ -52,9 +52,9 @@ class MonitoredExample(Example):
         self.boot()
         self.check_playbook(str(Path(__file__).with_name("prepare.yml")), by_lab=True)
         self.provision()
-        self._start_prometheus()
 
-    def _start_prometheus(self) -> None:
+    def start_prometheus(self) -> None:
+        """A lab that was kept may have had the other speed."""
         settings = read_page_blocks()[1]
         targets = [f"{self.find_address(node)}:9100" for node in self.nodes]
         settings["scrape_configs"][0]["static_configs"] = [{"targets": targets}]
@@ -62,9 +62,9 @@ class MonitoredExample(Example):
         if IS_QUICK:
             settings["global"] = dict.fromkeys(settings["global"], "3s")
             rules = rules.replace("for: 2m", "for: 20s")
-            for node in self.nodes:
-                self.write_file(node, _QUICK_TIMER, "[Timer]\nOnUnitActiveSec=10s\n")
-                self.run(node, "systemctl daemon-reload && systemctl restart steadfast-health.timer")
+        for node in self.nodes:
+            self.write_file(node, _QUICK_TIMER, "[Timer]\nOnUnitActiveSec=10s\n" if IS_QUICK else "")
+            self.run(node, "systemctl daemon-reload && systemctl restart steadfast-health.timer")
         self.write_file("client", "/etc/prometheus/steadfast-alerts.yml", rules)
         self.write_file("client", "/etc/prometheus/prometheus.yml", json.dumps(settings))
         self.run("client", "systemctl restart prometheus")

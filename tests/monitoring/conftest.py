@@ -41,10 +41,10 @@ def system() -> str:
 
 @pytest.fixture(scope="session")
 def built_example(pytestconfig: pytest.Config) -> Iterator[MonitoredExample]:
-    with open_example(
-        MonitoredExample(pytestconfig.getoption("--system"), "monitoring", read_page_blocks()[0])
-    ) as built:
-        yield built
+    monitored = MonitoredExample(pytestconfig.getoption("--system"), "monitoring", read_page_blocks()[0])
+    with open_example(monitored):
+        monitored.start_prometheus()
+        yield monitored
 
 
 @pytest.fixture

@@ -69,7 +69,9 @@ def test_a_lost_standby_fires_and_its_repair_ends_that(example: MonitoredExample
 
 def test_a_rolling_change_under_load_fires_nothing(example: MonitoredExample) -> None:
     started = time.time()
-    with run_client(example, *choose_client(example)) as load:
+    program, settings = choose_client(example)
+    # The Redis of the lab has little memory.
+    with run_client(example, program, {**settings, "keys": 1000}) as load:
         output = run_verb(example, "", **_CHANGES[example.system])
     # Later runs must not take the change back.
     variables = example.directory / "variables.yml"

@@ -77,5 +77,7 @@ def _run_command(command: Sequence[str]) -> tuple[int, str, str]:
     """The same as ``NodeModule.run_command``."""
     if reason := describe_unsafe_command(command, search_path=""):
         return 126, "", f"it is not run as root, because {reason}"
-    result = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, check=False)  # noqa: S603 - judged
+    result = subprocess.run(  # noqa: S603 - the rule has judged the command
+        command, stdin=subprocess.DEVNULL, capture_output=True, check=False
+    )
     return result.returncode, decode_text(result.stdout), decode_text(result.stderr)
