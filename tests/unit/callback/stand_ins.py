@@ -9,6 +9,7 @@ With ``unreachable_after``, the host is lost when the journal has that line.
 ``full_facts`` are those that only a full gathering finds.
 With ``is_harmed``, each request fails from the first written file of any host until a way back has restored one.
 ``failing_checkpoint_step`` names a step of the module cluster_checkpoint that fails.
+The arguments of health_command go to the file HOST.health.
 Only the commands of the lock really run, on the controller; the journal calls them ``lock``.
 """
 
@@ -99,6 +100,8 @@ def _answer_module(action: ActionBase, module_name: str = "", module_args: Any =
         return _answer_checkpoint(module_args)
     if module == "setup" and "full_facts" in results and "!all" not in (module_args or {}).get("gather_subset", ()):
         return {"ansible_facts": {**results[module]["ansible_facts"], **results["full_facts"]}}
+    if module == "health_command":
+        Path(os.environ["STAND_INS"], f"{os.environ['STAND_IN_HOST']}.health").write_text(json.dumps(module_args))
     if module == "node_info" and "refusals" in results and module_args["system"] is not None:
         return {"refusals": results["refusals"]}
     if module == "node_info":

@@ -82,3 +82,14 @@ def test_what_hides_whether_clients_are_served_is_unknown(tmp_path: Path) -> Non
     assert {(judgement.status, "no page was asked" in judgement.error) for judgement in judgements} == {
         ("unknown", True)
     }
+
+
+@pytest.mark.parametrize(("ban_id", "expected"), [("cli-ban-web", [False]), ("never-here", [])])
+def test_a_banned_node_of_pacemaker_could_not_take_over(ban_id: str, expected: list[bool], tmp_path: Path) -> None:
+    scene = EXAMPLES["pacemaker"].build_sound(tmp_path)
+    state = scene.cluster.states["node2"]
+    names = [name for name, local in state["local"].items() if local["address"]]
+    state["bans"] = [{"id": ban_id, "resource": name, "node": "node2", "promoted_only": False} for name in names]
+    state["cib"]["moves"] = {"cli-ban-web": names[0]}
+    services = judge_nodes("pacemaker", scene)["node2"].verdict["services"]
+    assert [service["is_ready"] for service in services] == expected

@@ -11,7 +11,9 @@ from typing import Any
 from ....catalogue.monitor import COMPARING_RULES, USUAL_PARTS, Monitor, Service, list_vip_services
 from ....host.inspection import Inspector
 from ....pipeline.types import select_keys
+from ..config.nodes import is_banned
 from ..rules.catalogue import RULES
+from ..rules.local import may_run_later
 from ..types import Expectation, State
 from .inspection import build_cli, hide_secrets
 from .members import list_members
@@ -35,7 +37,22 @@ def _list_services(state: State) -> list[Service]:
         if (resource := state["resources"].get(name)) and (resource["cloned"] or resource["target_role"] == "Stopped")
     ]
     vips = [vip for vip in member.vips if vip.partition("/")[0] not in addresses]
-    return list_vip_services(replace(member, vips=vips), "no-takeover")
+    services = list_vip_services(replace(member, vips=vips), "no-takeover")
+    if not (state["running"] and state["symmetric"]):
+        return services
+    return [placed for service in services for placed in _apply_bans(state, service)]
+
+
+def _apply_bans(state: State, service: Service) -> list[Service]:
+    """The ban of a move makes this node not ready. With any other ban, it has no part in the service."""
+    limited = state["slow"]["failover"]["limited"] if state["slow"] else []
+    for name, local in state["local"].items():
+        if local["address"] == service.name:
+            if not (service.is_held or may_run_later(state, local)):
+                return []
+            is_ready = service.is_ready and not is_banned(state, local)
+            return [replace(service, is_ready=is_ready, standby_rule="" if name in limited else service.standby_rule)]
+    return [service]
 
 
 MONITOR: Monitor[State] = Monitor(
