@@ -69,8 +69,8 @@ def test_it_is_cheap_and_silent_and_shows_no_secret(example: MonitoredExample) -
             seconds.append(sum(map(float, times.split())))
         print(f"{node}: a run takes {sorted(seconds)[1]:.2f} s of a processor")
         lines = example.run(node, f"journalctl --quiet --after-cursor='{cursor}'").splitlines()
-        # Pacemaker sees the load of the lab's host.
-        assert [line for line in lines if "High CPU load" not in line] == []
+        # Pacemaker sees the load of the lab's host, and the demo application logs each request for its page.
+        assert [line for line in lines if not re.search("High CPU load|call test.jsp", line)] == []
         assert sorted(seconds)[1] <= 0.01 * _INTERVAL_S
         shown = example.run(node, "cat /run/steadfast-health/result.json /var/lib/prometheus/node-exporter/stead*")
         assert [

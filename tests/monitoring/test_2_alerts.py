@@ -126,13 +126,14 @@ def test_two_holders_and_none_fire(example: MonitoredExample) -> None:
             example.run(node, "systemctl start nginx")
 
 
-@pytest.mark.only_for("keepalived", "redis_cluster")
+@pytest.mark.only_for("keepalived", "tomcat")
 def test_a_drill_is_reported_and_fires_nothing(example: MonitoredExample) -> None:
     started = time.time()
     series = [{"fault": "service_stop", "target": "holder"}, {"fault": "service_start", "target": "last"}]
-    example.check_playbook("steadfast.ha.drill", "-e", json.dumps({"drill_confirm": True, "drill_series": series}))
+    variables = {"ha_system": "keepalived", "drill_confirm": True, "drill_series": series}
+    example.check_playbook("steadfast.ha.drill", "-e", json.dumps(variables))
     passed = f"steadfast_drill_passed == 1 and steadfast_drill_passed_timestamp_seconds > {started}"
-    wait_for(lambda: len(example.query(passed)) == len(example.nodes), "the result of the drill")
+    wait_for(lambda: len(example.query(passed)) == 2, "the result of the drill")
     assert list_fired(example, started) == []
 
 
