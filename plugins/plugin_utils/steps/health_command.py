@@ -17,7 +17,7 @@ from ...module_utils.health.plan import (
 )
 from ...module_utils.health.settings import Settings
 from ...module_utils.pipeline.errors import ValidationError, group_by_message, raise_errors
-from ...module_utils.pipeline.plan import Plan
+from ...module_utils.pipeline.plan import Plan, Step
 from ...module_utils.pipeline.types import StateQuery, Variables
 from ...module_utils.pipeline.variables.clients import parse_client_ports
 from ..variables.resolve import to_builtin
@@ -62,7 +62,7 @@ def plan_health_command(action: StepAction) -> Plan:
         return Plan()
     cluster, members = _describe_cluster(action)
     accepted = sorted({str(name) for result in results.values() for name in result["accepted"]})
-    steps = []
+    steps: list[Step] = []
     warnings = {}
     for host, result in hosts.items():
         installed: Installed = result["installed"]
