@@ -160,7 +160,8 @@ def decide_plan(
         system.list_served(state) for state in cluster.states.values() if state["running"]
     )
     observation = observe(cluster.states, clients, health.errors, new_members, has_holder=has_holder)
-    if any(map(system.transaction.is_serving, cluster.states.values())):
+    # An uninstall has read something else than the cluster.
+    if cluster.request.verb != "uninstall" and any(map(system.transaction.is_serving, cluster.states.values())):
         observation["is_down"] = False
     gates += plan.findings if plan else ()
     if plan and not cluster.request.verb and is_return(plan):
