@@ -15,7 +15,7 @@ _LIST = (
 def test_the_uninstall_removes_it(built_example: MonitoredExample) -> None:
     example = built_example
     (example.directory / "is-built").unlink()
-    example.run(example.nodes[-1], "steadfast-health --write")
+    example.run(example.nodes[-1], "systemctl start steadfast-health")
     for node in example.nodes:
         example.run(node, "rm -rf /etc/systemd/system/steadfast-health.timer.d")
     for system in reversed(example.systems):
