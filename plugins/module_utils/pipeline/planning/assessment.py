@@ -156,12 +156,13 @@ def decide_plan(
     if cluster.validated and (plan is None or any(row.reason != IF_NEEDED for row in plan.rows)):
         running.findings = _drop_leaving(running.findings, planned_facts)
     health = fit_remedies(system, judge_health(running, acceptance), cluster.variables)
-    has_holder = bool(system.list_offers) and any(
-        system.list_served(state) for state in cluster.states.values() if state["running"]
-    )
-    observation = observe(cluster.states, clients, health.errors, new_members, has_holder=has_holder)
     # An uninstall has read something else than the cluster.
-    if cluster.request.verb != "uninstall" and any(map(system.transaction.is_serving, cluster.states.values())):
+    states = {} if cluster.request.verb == "uninstall" else cluster.states
+    has_holder = bool(system.list_offers) and any(
+        system.list_served(state) for state in states.values() if state["running"]
+    )
+    observation = observe(states, clients, health.errors, new_members, has_holder=has_holder)
+    if any(map(system.transaction.is_serving, states.values())):
         observation["is_down"] = False
     gates += plan.findings if plan else ()
     if plan and not cluster.request.verb and is_return(plan):
