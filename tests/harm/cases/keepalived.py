@@ -21,7 +21,7 @@ chmod 755 /usr/local/bin/lacks-vip
 SSH_SETTINGS = "/etc/ssh/sshd_config.d/hide-source.conf"
 #: Otherwise the plan sees from where Ansible is connected, and refuses the change.
 HIDE_SOURCE_OF_SSH = f"""
-echo 'SetEnv SSH_CONNECTION=unknown' > {SSH_SETTINGS}
+echo 'ForceCommand exec env --unset=SSH_CONNECTION sh -c "$SSH_ORIGINAL_COMMAND"' > {SSH_SETTINGS}
 systemctl reload ssh
 pkill --uid admin --exact sshd || true
 """
