@@ -142,9 +142,8 @@ releases:
         XML file that declares another encoding now declares UTF-8, in which it is
         written. A file that changes by this causes one reload or restart.
       - all systems - a failed change no longer stays in force. If a later role of
-        your play completes it, set ``ha_keep_failed_change`` to true. If your service
-        needs more than a few seconds to answer after a move, raise ``SYSTEM_settle_timeout``
-        by that time.
+        your play completes it, set ``ha_keep_failed_change`` to true. If a right
+        change is taken back because your service is slow, raise ``SYSTEM_settle_timeout``.
       - all systems - a firewall change that admits fewer sources to the port of a
         running service needs consent. Add ``-e ha_accept=shuts-out-clients`` for
         that run.
@@ -168,8 +167,8 @@ releases:
         In a template of your own, use ``computed.security_enabled`` and ``computed.own_tls``,
         as that of the role does.
       - elasticsearch - another HTTP port, fewer addresses, a switch of TLS for HTTP,
-        a certificate with fewer names, and a new password in ``elasticsearch_users``
-        need ``-e ha_accept=shuts-out-clients``.
+        a certificate with fewer names, a new password in ``elasticsearch_users``,
+        and fewer rights for a user or a role need ``-e ha_accept=shuts-out-clients``.
       - elasticsearch - the next run removes ``/etc/apt/sources.list.d/steadfast-elasticsearch.sources``.
         Beside Elastic's own line, apt read no source at all. The role now has a private
         source. If Kibana or Filebeat came from that file, add Elastic's line.
@@ -328,6 +327,9 @@ releases:
         deleted and created again, as version 2.2.7 does not. A run restarts it.
       - keepalived, heartbeat and pacemaker - ``nginx -t`` runs in a private mount
         namespace, and changes no file and no owner. That needs Linux 5.12.
+      - keepalived, heartbeat, pacemaker - the plan refuses a VIP whose prefix takes
+        the route to other members away, such as a ``/24`` on ``lo`` (``vip-hides-members``).
+        Pacemaker fenced one node after the other for it.
       - keepalived, tomcat, checkup - files that include each other are refused at
         once. Reading them could take minutes.
       - node - your lines in ``/etc/hosts`` and similar files keep their line ends.
@@ -342,6 +344,7 @@ releases:
         now goes on only when fencing is off, and names that resource.
       - pacemaker - if the nodes did not join after a change of ``corosync.conf``,
         the cluster stayed in maintenance mode. The former file now returns.
+      - pacemaker - the plan refuses a VIP that is the address of a node (``vip-is-node-address``).
       - pacemaker - values of ``pacemaker_environment`` and ``pacemaker_sbd_options``
         are quoted where they need it.
       - pacemaker - verify did not notice a missing standby in a cluster without fencing,
@@ -374,8 +377,14 @@ releases:
       - tomcat, checkup - an ``Include`` of Apache is also followed if its line is
         continued, or its path has a blank.
       major_changes:
+      - all systems - ``ha_metrics_directory`` writes that result for node_exporter.
+        One file of alert rules and one dashboard serve all systems. See ``docs/systems/monitoring.md``.
       - all systems - a run watches each step as a client, and takes a harmful change
         back. The next run finishes or undoes an interrupted change. See ``docs/systems/take-back.md``.
+      - all systems - each node gets the command ``steadfast-health``, and a timer
+        that runs it once a minute. It says whether the node serves and could take
+        over, with the exit codes of Nagios. The next run installs it, and restarts
+        no daemon for that.
       - elasticsearch - a run writes a test document through each node after each
         step. After a harm, all nodes that it has changed go back, and so do the declared
         templates, repositories, policies and roles. See ``docs/systems/elasticsearch-changes.md``.
@@ -397,6 +406,7 @@ releases:
         version is refused, and no longer called damaged. See ``docs/stored-files.md``.
       - all systems - a gate that protects against an outage only warns if no client
         is served, or if the run returns to the last good state.
+      - drill - a series notes its time and its result on the nodes, for ``steadfast-health``.
       - elasticsearch - if a setting changes that acts only on the master, a changed
         node becomes the master before the former one restarts.
       - elasticsearch - the plan also has rows for the removal of secrets, for declared
@@ -406,6 +416,8 @@ releases:
         that a migration installs support files and changes the metrics.
       - heartbeat, keepalived, pacemaker - ``cloud_address`` has the new key ``interval``,
         the seconds between two calls of ``status_command``.
+      - keepalived - ``examples/prometheus/keepalived-exporter.conf`` lets an exporter
+        read the status files in the sandbox.
       - keepalived - the code of ``steadfast-run`` is now in ``steadfast-run.2.pyz``.
         A run removes ``steadfast-run.pyz`` when no check can still read it. That
         needs no reload.
@@ -446,6 +458,7 @@ releases:
     - 4.0.0-cloud.yml
     - 4.0.0-elasticsearch.yml
     - 4.0.0-files.yml
+    - 4.0.0-health.yml
     - 4.0.0-keepalived.yml
     - 4.0.0-pacemaker-take-back.yml
     - 4.0.0-pacemaker.yml
@@ -474,6 +487,12 @@ releases:
       namespace: ''
     - description: Plan the way back of a failed change.
       name: cluster_way_back
+      namespace: ''
+    - description: Note the result of a series of drills on a node.
+      name: drill_record
+      namespace: ''
+    - description: Install the command steadfast\-health and its timer.
+      name: health_command
       namespace: ''
     plugins:
       filter:
