@@ -31,7 +31,7 @@ class SharedPhase(BasePhase):
     UNCHANGED = "unchanged"
     #: remove_secrets.yml
     REMOVE_SECRETS = "remove_secrets"
-    #: health_command.yml, after the last check
+    #: carry_out.yml or transaction.yml, after the last check
     HEALTH_COMMAND = "health_command"
     #: next_round.yml: the nodes are read again, and a further plan has the steps
     NEXT_ROUND = "next_round"

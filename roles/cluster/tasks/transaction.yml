@@ -26,6 +26,12 @@
     step: drop
   when: __cluster_plan.checkpoint is defined
 
+- name: Install steadfast-health, or update it
+  steadfast.ha.health_command:
+  when:
+    - __cluster_plan.checkpoint is defined
+    - "'health_command' in __cluster_steps"
+
 - name: End the run with what has happened
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:

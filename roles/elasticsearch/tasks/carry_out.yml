@@ -34,6 +34,8 @@
       ansible.builtin.include_tasks: ../../cluster/tasks/health.yml
       when: __cluster_plan.checks
 
-    - name: Install steadfast-health, or update it
+    - name: Install steadfast-health, or update it, unless a transaction does that at its end
       steadfast.ha.health_command:
-      when: "'health_command' in __cluster_steps"
+      when:
+        - "'health_command' in __cluster_steps"
+        - __cluster_is_watched is undefined

@@ -31,17 +31,19 @@ def read_digests(path: Path) -> dict[str, str]:
     return {name: digests[name] for name in (layout.PROGRAM, SERVICE_PATH, TIMER_PATH, SETTINGS)}
 
 
-def run(directory: Path, *arguments: str, is_harmed: bool = False, **variables: Any) -> Run:
-    hosts = build_cluster("keepalived", directory, changing="c1n2" if is_harmed else "")
+def run(directory: Path, *arguments: str, results: Any = (), **variables: Any) -> Run:
+    """With more ``results`` of modules, the standby needs a change."""
+    hosts = build_cluster("keepalived", directory, changing="c1n2" if results else "")
     for name, host in hosts.items():
         installed = {
             "digests": read_digests(directory / f"{name}.health"),
             "accepted": [],
             "has_drill_record": True,
             "has_metrics_directory": False,
+            "unsafe_paths": [],
             "errors": [],
         }
-        host.results.update(node_info={**host.results["node_info"], "health_command": installed}, is_harmed=is_harmed)
+        host.results.update(results, node_info={**host.results["node_info"], "health_command": installed})
         host.variables.update(variables)
     result = run_plays(directory, hosts, [PLAY], *arguments)
     return result._replace(output=" ".join(result.output.split()))
@@ -66,8 +68,17 @@ def test_it_is_one_more_call_and_then_none(tmp_path: Path) -> None:
 
 
 def test_a_change_that_is_taken_back_leaves_its_settings_alone(tmp_path: Path) -> None:
-    result = run(tmp_path, is_harmed=True)
+    result = run(tmp_path, results={"is_harmed": True})
     assert ("TAKEN BACK" in result.output, "health_command" in list_modules(result)) == (True, False), result.output
+
+
+def test_a_failed_installation_takes_no_change_back(tmp_path: Path) -> None:
+    result = run(tmp_path, results={"health_command": {"failed": True, "msg": "the file system is read-only"}})
+    assert (result.code, "the file system is read-only" in result.output) == (2, True), result.output
+    assert [call for call in result.journal if call.startswith("c1n2 checkpoint ")] == [
+        "c1n2 checkpoint save",
+        "c1n2 checkpoint drop",
+    ]
 
 
 def test_a_wrong_directory_is_refused(tmp_path: Path) -> None:
