@@ -53,19 +53,17 @@ class Installed(TypedDict):
     accepted: list[str]
     has_drill_record: bool
     has_metrics_directory: bool
-    #: why the command cannot be installed
+    #: the directories by which another user could change what root runs
+    unsafe_paths: list[str]
+    #: why the run is refused
     errors: list[str]
 
 
 def read_installed(query: InstalledQuery) -> Installed:
     """Raises OSError."""
     name = query["name"]
-    errors = [
-        f"another user than root can change {part}, and root would run {layout.PROGRAM} with what is there. "
-        "Let only root write there"
-        for part in dict.fromkeys(find_unsafe_part(path) for path in (*_SHARED_PATHS, layout.SETTINGS_DIR))
-        if part
-    ]
+    unsafe_paths = dict.fromkeys(find_unsafe_part(path) for path in (*_SHARED_PATHS, layout.SETTINGS_DIR))
+    errors = []
     accepted = []
     has_drill_record = False
     try:
@@ -80,6 +78,7 @@ def read_installed(query: InstalledQuery) -> Installed:
         accepted=accepted,
         has_drill_record=has_drill_record,
         has_metrics_directory=os.path.isdir(query["metrics_directory"]),
+        unsafe_paths=list(filter(None, unsafe_paths)),
         errors=errors,
     )
 

@@ -61,7 +61,9 @@ def name_cluster(group: str, members: list[str], groups: Mapping[str, list[str]]
 
 
 def plan_installation(host: str, installation: Installation, installed: Installed) -> Iterator[Step]:
-    """Yield the step, unless the node has all that it would write."""
+    """Yield the step, unless the node has all that it would write, or the command would not be safe there."""
+    if installed["unsafe_paths"]:
+        return
     path = get_settings_path(installation["name"])
     differing = [file for file, digest in _hash_files().items() if installed["digests"][file] != digest]
     digest = hashlib.sha256(format_settings(installation["settings"]).encode()).hexdigest()
@@ -71,6 +73,21 @@ def plan_installation(host: str, installation: Installation, installed: Installe
     elif differing or installed["digests"][path] != digest or not installed["has_drill_record"]:
         reason = f"{differing[0]} differs" if differing else "its settings differ"
         yield Step(SharedPhase.HEALTH_COMMAND, host, "update steadfast-health", reason, arguments=installation)
+
+
+def list_warnings(installed: Installed, metrics_directory: str) -> list[str]:
+    """Return why a node is not monitored. That does not stop a run, because the cluster does not need the command."""
+    if paths := installed["unsafe_paths"]:
+        return [
+            f"steadfast-health is not installed or updated, because another user than root can change "
+            f"{', '.join(paths)}. Let only root write there, and run this again"
+        ]
+    if metrics_directory and not installed["has_metrics_directory"]:
+        return [
+            f"{METRICS_VARIABLE}: {metrics_directory} does not exist, so no metrics are written. Install "
+            "node_exporter, or correct the variable"
+        ]
+    return []
 
 
 @functools.cache

@@ -11,6 +11,7 @@ from ...module_utils.health.installation import Installed, InstalledQuery
 from ...module_utils.health.plan import (
     METRICS_VARIABLE,
     Installation,
+    list_warnings,
     name_cluster,
     parse_metrics_directory,
     plan_installation,
@@ -80,11 +81,7 @@ def plan_health_command(action: StepAction) -> Plan:
             metrics_directory=directory,
         )
         steps += plan_installation(host, Installation(name=result["query"]["name"], settings=settings), installed)
-        if directory and not installed["has_metrics_directory"]:
-            warnings[host] = [
-                f"{METRICS_VARIABLE}: {directory} does not exist, so no metrics are written. Install node_exporter, "
-                "or correct the variable"
-            ]
+        warnings[host] = list_warnings(installed, directory)
     return Plan(steps=steps, warnings=group_by_message(warnings))
 
 

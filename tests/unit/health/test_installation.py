@@ -92,14 +92,22 @@ def test_the_command_goes_with_the_last_system(node: Node, settings: Settings, r
     assert (list_files(root), node.commands[0]) == (["other.prom"], f"disable --now {layout.TIMER}")
 
 
-def test_a_newer_file_and_a_directory_of_another_user_are_refused(node: Node, settings: Settings) -> None:
+def test_a_newer_file_is_refused(node: Node, settings: Settings) -> None:
     node.converge(settings)
     query: Any = {"name": "keepalived", "metrics_directory": ""}
     assert installation.read_installed(query)["errors"] == []
     Path(get_settings_path("keepalived")).write_text('{"format": 2}')
-    os.chown(os.path.dirname(layout.PROGRAM), 1234, 0)
-    unsafe, newer = installation.read_installed(query)["errors"]
-    assert ("another user than root" in unsafe, "a newer version" in newer) == (True, True)
+    (error,) = installation.read_installed(query)["errors"]
+    assert "a newer version" in error
+
+
+def test_a_directory_of_another_user_gets_no_command_and_stops_no_run(node: Node, settings: Settings) -> None:
+    directory = os.path.dirname(layout.PROGRAM)
+    os.makedirs(directory, exist_ok=True)
+    os.chown(directory, 1234, 0)
+    installed = installation.read_installed({"name": "keepalived", "metrics_directory": ""})
+    assert (node.converge(settings), installed["errors"]) == ([], [])
+    assert f"another user than root can change {directory}" in plan.list_warnings(installed, "")[0]
 
 
 @pytest.mark.parametrize("value", ["metrics", "/", True, ["/a"], "/a\nb", 5])
