@@ -344,7 +344,6 @@ releases:
         now goes on only when fencing is off, and names that resource.
       - pacemaker - if the nodes did not join after a change of ``corosync.conf``,
         the cluster stayed in maintenance mode. The former file now returns.
-      - pacemaker - the plan refuses a VIP that is the address of a node (``vip-is-node-address``).
       - pacemaker - values of ``pacemaker_environment`` and ``pacemaker_sbd_options``
         are quoted where they need it.
       - pacemaker - verify did not notice a missing standby in a cluster without fencing,

@@ -25,4 +25,3 @@ bugfixes:
   - >-
     keepalived, heartbeat, pacemaker - the plan refuses a VIP whose prefix takes the route to other members away, such as a ``/24`` on ``lo``
     (``vip-hides-members``). Pacemaker fenced one node after the other for it.
-  - pacemaker - the plan refuses a VIP that is the address of a node (``vip-is-node-address``).

@@ -302,7 +302,6 @@ EXAMPLES: dict[str, Example] = {
     "resource-conflict": example(resources=[{"name": "second", "vip": {"address": VIP}}]),
     "resource-without-monitor": example(resources=[UNMONITORED]),
     "address-without-link-monitor": example(link_monitor_enabled=False),
-    "vip-is-node-address": example(resources=[{"name": "second", "vip": {"address": "10.0.0.12/24"}}]),
     "vip-hides-members": example(resources=[{"name": "second", "vip": {"address": "10.0.1.20/24", "device": "lo"}}]),
     "invalid-totem": example(totem={"token": 3000, "consensus": 3000}),
     "invalid-node": example(conf=("ring1_addr: 10.0.0.12", "")),

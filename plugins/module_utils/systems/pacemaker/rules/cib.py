@@ -159,32 +159,8 @@ _ADDRESS_WITHOUT_LINK_MONITOR: PacemakerRule = Rule(
 )
 
 
-def _check_node_addresses(setup: Setup) -> Iterator[Finding]:
-    owners = {address: node.name for _id, node in list_nodes(setup.keys) for address in node.addresses.values()}
-    for primitive in setup.primitives:
-        if primitive.address in owners:
-            text = (
-                f"{primitive.name} would move {primitive.address}, which corosync uses on {owners[primitive.address]}"
-            )
-            yield Finding("", text, subject=primitive.name)
-
-
-_VIP_IS_NODE_ADDRESS: PacemakerRule = Rule(
-    "vip-is-node-address",
-    "high",
-    "failover",
-    needs=["files"],
-    check=InCib([_check_node_addresses]),
-    title="A VIP is the address of a node",
-    consequence="When the resource stops there, that node loses its link, and may be fenced",
-    remedy="Choose a free address",
-    source=MANUAL,
-)
-
-
 RULES: Sequence[PacemakerRule] = (
     _RESOURCE_CONFLICT,
     _RESOURCE_WITHOUT_MONITOR,
     _ADDRESS_WITHOUT_LINK_MONITOR,
-    _VIP_IS_NODE_ADDRESS,
 )
