@@ -22,6 +22,9 @@ from module_utils.host.files import decode_content
 from module_utils.host.process import HostError
 from module_utils.pipeline.inventory.clusters import ROLES
 
+# The command has no threads. A worker of pytest-xdist has one.
+pytestmark = pytest.mark.filterwarnings("ignore:This process .* is multi-threaded:DeprecationWarning")
+
 
 def check_cluster(settings: Settings) -> Judgement:
     arguments = settings["arguments"]

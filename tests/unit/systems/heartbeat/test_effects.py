@@ -54,7 +54,7 @@ EFFECTS: dict[str, list[tuple[Any, ...]]] = {
         ([{**WEB, "addresses": [{"ip": "192.0.2.101"}]}], f"n1 reload: {VIP} ends; restart of nginx$"),
         ([{**WEB, "node": "n2"}], f"n1 reload: {VIP} moves to n2$"),
         ([{**WEB, "node": "n2"}], RELOAD, {"auto_failback": False}),
-        ([{**WEB, "addresses": [{"ip": VIP, "prefix": 24, "device": "lo"}]}], f"n1 reload: {VIP} moves to lo$"),
+        ([{**WEB, "addresses": [{"ip": VIP, "prefix": 32, "device": "lo"}]}], f"n1 reload: {VIP} moves to lo$"),
         ([WEB, {"node": "n2", "addresses": [{"ip": "192.0.2.101"}]}], RELOAD),
     ],
     "auto_failback": [(False, RELOAD)],

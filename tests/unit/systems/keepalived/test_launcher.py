@@ -142,7 +142,7 @@ def test_a_dropped_check_is_found_and_does_not_stop_the_repair(
     text = "".join(f" VRRP Script = {name}\n   Insecure = no\n" for name in names) + "------< Interfaces >------\n"
     monkeypatch.setattr(state, "request_misc_programs", lambda *_: [] if is_dropped else ["/opt/misc"])
     node: Any = group.states["n2"]
-    state._add_checks(node, parse(group.running["n2"]), dump.parse_details(text))
+    state._add_checks(node, parse(group.running["n2"]), dump.parse_details(text), [])
     outcome = apply_rules(results.RULES, collect_facts(KEEPALIVED, group.states))
     wanted = [("check-dropped", "own"), ("check-dropped", "MISC_CHECK")] if is_dropped else []
     assert sorted((finding.rule, finding.subject) for finding in outcome.findings) == sorted(wanted)

@@ -28,6 +28,7 @@ MONITOR: Monitor[State] = Monitor(
     rules=RULES,
     verify_only=(
         *COMPARING_RULES,
+        "vip-hides-members",
         "vip-not-on-one-host",
         "no-standby",
         "not-one-master",

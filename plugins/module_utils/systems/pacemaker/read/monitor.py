@@ -60,7 +60,13 @@ MONITOR: Monitor[State] = Monitor(
     list_members=list_members,
     list_services=_list_services,
     rules=RULES,
-    verify_only=(*COMPARING_RULES, "cluster-split", "fence-device-unreachable", "service-port-taken"),
+    verify_only=(
+        *COMPARING_RULES,
+        "vip-hides-members",
+        "cluster-split",
+        "fence-device-unreachable",
+        "service-port-taken",
+    ),
     blocking_rules=(
         "no-quorum",
         "daemon-missing",
