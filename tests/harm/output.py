@@ -13,6 +13,8 @@ from pathlib import Path
 from steadfast_verbs import has_changed
 
 _WATCHES = re.compile(r"(?i): (watch|judge)\b")
+#: If a timer has undone the only change, the run has nothing left to take back.
+_TAKEN_BACK = re.compile(r"(?<!NOT )TAKEN BACK.*The former state serves again|= STOPPED.*timer of the node has undone")
 
 
 class Outcome(Enum):
@@ -58,7 +60,7 @@ class Run:
         """What has become of the change."""
         if not self.code:
             return Outcome.HARMLESS
-        if re.search("(?<!NOT )TAKEN BACK.*The former state serves again", self.last_message):
+        if _TAKEN_BACK.search(self.last_message):
             return Outcome.TAKEN_BACK
         return Outcome.FAILED if has_changed(self.output) else Outcome.REFUSED
 
