@@ -69,7 +69,6 @@ RIGHT = [
         options=("-e", "ha_accept=shuts-out-clients"),
     ),
     Change("restart", {f"{CONFIG}/tcp-backlog": 1024, "redis_cluster_limit_nofile": 9000, f"{CONFIG}/hz": 20}),
-    # Its reverse restarts the instances, and then removes the replica.
     Change(
         "new_replica_and_restart",
         {"db1:redis_cluster_instances/2": {"port": 7002}, f"{CONFIG}/tcp-backlog": 768},
