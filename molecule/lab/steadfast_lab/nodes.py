@@ -81,7 +81,11 @@ class Machines:
     def create(self, node: NodePlan) -> None:
         """Make the machine's disk: a container that has not been started yet."""
         labels = {CHECKOUT_LABEL: self.identity.checkout, LAB_LABEL: self.identity.lab, "org.steadfast.node": node.name}
-        volumes = {} if self.state.plan.is_twin else self._make_volumes()
+        volumes = {} if self.state.plan.is_twin else self._make_cache_volumes()
+        if self.state.plan.shared:
+            directory = self.identity.directory / "shared"
+            directory.mkdir(parents=True, exist_ok=True)
+            volumes[str(directory)] = self.state.plan.shared
         self.engine.create(self.identity.container(node.name), self.choose_image(node), node.hostname, labels, volumes)
 
     def choose_image(self, node: NodePlan) -> str:
@@ -90,7 +94,7 @@ class Machines:
             return images.make_image_name(stand_ins.BASE_RELEASE)
         return self.state.image
 
-    def _make_volumes(self) -> dict[str, str]:
+    def _make_cache_volumes(self) -> dict[str, str]:
         # The fork server and the bytecode cache, for Ansible's connection.
         volumes = {str(Path(__file__).resolve().parents[1] / "inside"): f"{SCRIPTS}:ro"}
         bytecode_directory = self.identity.directory.parents[1] / "bytecode" / "machines"
@@ -98,10 +102,6 @@ class Machines:
         volumes[str(bytecode_directory)] = BYTECODE
         if ansible_parent := find_ansible_parent():
             volumes[str(ansible_parent / "ansible")] = f"{LIBRARIES}/ansible:ro"
-        if self.state.plan.shared:
-            directory = self.identity.directory / "shared"
-            directory.mkdir(parents=True, exist_ok=True)
-            volumes[str(directory)] = self.state.plan.shared
         return volumes
 
     def boot(self, node: NodePlan) -> None:

@@ -38,6 +38,9 @@ def list_differences(plan: TwinPlan, lab: Lab, settings: Settings, replaced: Map
         "These hosts are left out, by --limit": plan.survey.left_out,
         "These files are stand-ins": [f"{path} is {source}" for path, source in settings.files.items()],
         "These names are in /etc/hosts, and there is no DNS": [f"{name} {ip}" for name, ip in plan.names.items()],
+        "This directory is one disk of all machines, which never fails and has no file server": (
+            [plan.shared] if plan.shared else []
+        ),
         "The twin's router answers the pings to": plan.pinged,
         "These boards are simulated, and never lose their own power": [
             f"{board.host} at {board.address}" for board in plan.boards

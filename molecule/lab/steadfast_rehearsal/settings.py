@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import difflib
 import ipaddress
+import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from pathlib import Path
@@ -53,6 +54,8 @@ class Settings:
     boards: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     #: more hosts that the package cache forwards to
     package_sources: Sequence[str] = ()
+    #: a directory that all machines have in common, or ''
+    shared: str = ""
 
 
 def read_settings(path: Path | None) -> Settings:
@@ -91,6 +94,7 @@ def parse_settings(data: object, directory: Path) -> Settings:
         prepare=find_file(entries["prepare"], "prepare") if "prepare" in entries else None,
         boards={str(host): _parse_board(entry, f"boards {host}") for host, entry in get("boards", dict).items()},
         package_sources=list(map(str, get("package_sources", list))),
+        shared=_parse_shared(get("shared", str)),
     )
 
 
@@ -116,6 +120,13 @@ def _parse_address(text: object, place: str) -> str:
         return str(ipaddress.ip_address(str(text)))
     except ValueError:
         raise ValueError(f"{place}: {text} is not an IP address") from None
+
+
+def _parse_shared(path: str) -> str:
+    """A container engine would take a colon or a comma for the start of an option."""
+    if path and not re.fullmatch(r"(/\w[\w.@+-]*)+/?", path):
+        raise ValueError(f"shared: {path} is not a plain, absolute path. Write one such as /srv/shared")
+    return path.rstrip("/")
 
 
 def _parse_board(data: object, place: str) -> dict[str, str]:

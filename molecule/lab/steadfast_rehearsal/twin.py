@@ -55,6 +55,8 @@ class TwinPlan:
     names: Mapping[str, str]
     #: addresses of other machines that the nodes only ping. The router answers for them.
     pinged: Sequence[str]
+    #: a directory that all machines have in common, or ''
+    shared: str
 
     def find_address(self, board: Board) -> str:
         """Return the address of a board, also if its device has a name for it."""
@@ -74,7 +76,7 @@ def plan_twin(survey: Survey, settings: Settings) -> TwinPlan:
     cables = [cable for node in (*layout.machines.values(), layout.controller) for cable in node.cables]
     present = [address for cable in cables for address in (cable.ipv4, cable.ipv6)]
     present += [address for network in layout.networks for address in (network.router, network.router6)]
-    return TwinPlan(survey, layout, boards, names, sorted(pinged.difference(present)))
+    return TwinPlan(survey, layout, boards, names, sorted(pinged.difference(present)), settings.shared)
 
 
 def build_twin(plan: TwinPlan, name: str, public_key: str, *, release: str, image: str, sources: Sequence[str]) -> Lab:
@@ -93,6 +95,7 @@ def build_twin(plan: TwinPlan, name: str, public_key: str, *, release: str, imag
         release,
         layout.networks,
         nodes,
+        shared=plan.shared,
         is_twin=True,
         package_sources=(*of_image, *sources),
         sysctl_stand_ins=list_sysctl_stand_ins(plan.survey),

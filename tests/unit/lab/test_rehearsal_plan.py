@@ -238,3 +238,14 @@ def test_a_change_that_no_client_has_watched_is_not_tested(monkeypatch: pytest.M
     assert [step.title for step in story.play(only_runs=True) if step.verdict != "pass"] == [
         "Change, while a client watches"
     ]
+
+
+def test_a_twin_gets_the_shared_directory_of_the_file() -> None:
+    assert plan(make_survey(PAIR), shared="/srv/shared/").shared == "/srv/shared"
+    assert plan(make_survey(PAIR)).shared == ""
+
+
+@pytest.mark.parametrize("path", ["srv/shared", "/", "/srv/a:ro", "/srv/a,b", "/srv/../etc", ["/srv/shared"]])
+def test_a_shared_directory_is_one_plain_path(path: object) -> None:
+    with pytest.raises(ValueError, match=r"^shared"):
+        parse_settings({"shared": path}, Path())
