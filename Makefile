@@ -133,10 +133,10 @@ bench: setup ## Run the benchmarks on an idle machine, and write docs/performanc
 # Version 2.0.0. The goals are shares of its time.
 GOALS_REVISION := 3cdc66be
 compare-runs: lab ## Wall time of three kinds of run, against a revision (root): make compare-runs [REVISION=main] [SYSTEM=heartbeat] [RUNS=1]
-	@$(AS_ROOT) env PYTHONPATH=molecule/lab $(PYTHON_ENV) $(TOOLS)/compare_runs.py $(or $(REVISION),$(GOALS_REVISION)) $(SYSTEM) $(RUNS:%=--runs %)
+	@$(AS_ROOT) env PYTHONPATH=molecule/lab:. $(PYTHON_ENV) $(TOOLS)/compare_runs.py $(or $(REVISION),$(GOALS_REVISION)) $(SYSTEM) $(RUNS:%=--runs %)
 
 many-hosts: setup ## Time and memory of the controller with 10, 50 and 200 stand-in hosts: make many-hosts [SYSTEM=checkup] [HOSTS="10 50"]
-	@PYTHONPATH=$(TOOLS):plugins:molecule/lab:tests/unit $(PYTHON_ENV) tests/bench/many_hosts.py $(SYSTEM:%=--role %) $(if $(HOSTS),--hosts $(HOSTS))
+	@PYTHONPATH=$(TOOLS):.:plugins:molecule/lab:tests/unit $(PYTHON_ENV) tests/bench/many_hosts.py $(SYSTEM:%=--role %) $(if $(HOSTS),--hosts $(HOSTS))
 
 workflows: ## Check the GitHub workflows with actionlint
 	@$(TOOLS)/workflows
@@ -168,7 +168,7 @@ docs: setup ## Write docs/reference and the other generated pages
 	@PYTHONPATH=plugins $(PYTHON_ENV) $(TOOLS)/daemon_reference.py
 	@$(PYTHON_ENV) $(TOOLS)/node_platforms.py
 	@$(PYTHON_ENV) $(TOOLS)/tested.py
-	@PYTHONPATH=molecule/lab:plugins $(PYTHON_ENV) -m steadfast_matrix.page
+	@PYTHONPATH=molecule/lab:.:plugins $(PYTHON_ENV) -m steadfast_matrix.page
 
 changelog: setup ## Write CHANGELOG.md from changelogs/fragments
 	@$(TOOLS)/changelog

@@ -54,7 +54,7 @@ build_ignore:
   - "__pycache__"
   - "*/__pycache__"
   - changelogs/.plugin-cache.yaml
-  # tests and the lab: they need the checkout around them
+  # tests and their scenarios: they need the checkout around them
   - molecule
   # everything under tests/ except tests/sanity and tests/config.yml; patterns cannot say "except"
   - tests/[!sc]*

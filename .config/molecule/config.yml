@@ -29,7 +29,7 @@ ansible:
     ANSIBLE_ROLES_PATH: ${MOLECULE_PROJECT_DIRECTORY}/build/no-roles
     ANSIBLE_INJECT_FACT_VARS: "false"
     # For the lab's own plugins.
-    PYTHONPATH: ${MOLECULE_PROJECT_DIRECTORY}/molecule/lab
+    PYTHONPATH: ${MOLECULE_PROJECT_DIRECTORY}/molecule/lab:${MOLECULE_PROJECT_DIRECTORY}
     # Which tasks changed what; tests compare a run in check mode with the real one.
     STEADFAST_RUNS: ${MOLECULE_PROJECT_DIRECTORY}/build/molecule/${MOLECULE_SCENARIO_NAME}/runs
   cfg:
@@ -76,7 +76,7 @@ verifier:
   name: testinfra
   directory: tests
   env:
-    PYTHONPATH: ${MOLECULE_PROJECT_DIRECTORY}/molecule/lab
+    PYTHONPATH: ${MOLECULE_PROJECT_DIRECTORY}/molecule/lab:${MOLECULE_PROJECT_DIRECTORY}
     STEADFAST_LAB: ${MOLECULE_SCENARIO_NAME}
     STEADFAST_PROOF: ${MOLECULE_PROJECT_DIRECTORY}/build/molecule/${MOLECULE_SCENARIO_NAME}
   options:

@@ -33,11 +33,11 @@ GALAXY = Path(sys.executable).with_name("ansible-galaxy")
 ALLOWED = frozenset(
     "CHANGELOG.md CONTRIBUTING.md FILES.json LICENSE MANIFEST.json README.md SECURITY.md bindep.txt changelogs "
     "docs examples "
-    "inventories meta playbooks plugins roles tests".split()
+    "inventories meta playbooks plugins rehearsal roles tests".split()
 )
 REQUIRED = frozenset(
     "CHANGELOG.md FILES.json LICENSE MANIFEST.json README.md docs meta/runtime.yml "
-    "plugins/module_utils/daemon/__init__.py".split()
+    "plugins/module_utils/daemon/__init__.py rehearsal/rehearse".split()
 )
 #: Never in an artefact, at any depth: caches, the tests that need the checkout, and a name that Galaxy refuses.
 FORBIDDEN = re.compile(

@@ -83,7 +83,7 @@ class Demo:
         command += ["--extra-vars", json.dumps({"scenario_is_demo": True})]
         # As Molecule does, over the lab's own connection: podman exec takes several times as long.
         lab = Path("molecule/lab").absolute()
-        environment = {"PYTHONPATH": str(lab), "ANSIBLE_CONNECTION_PLUGINS": f"{lab}/connection"}
+        environment = {"PYTHONPATH": f"{lab}:{Path.cwd()}", "ANSIBLE_CONNECTION_PLUGINS": f"{lab}/connection"}
         return progress.Step(title, command, {**environment, "ANSIBLE_PIPELINING": "true"})
 
     def format_next_steps(self) -> str:

@@ -7,4 +7,5 @@ scenario:
   test_sequence: [destroy, create, converge, verify, destroy]
 verifier:
   env:
-    PYTHONPATH: ${MOLECULE_PROJECT_DIRECTORY}/molecule/lab:${MOLECULE_PROJECT_DIRECTORY}/tests/integration:${MOLECULE_SCENARIO_DIRECTORY}/tests
+    PYTHONPATH: "${MOLECULE_PROJECT_DIRECTORY}/molecule/lab:${MOLECULE_PROJECT_DIRECTORY}:\
+      ${MOLECULE_PROJECT_DIRECTORY}/tests/integration:${MOLECULE_SCENARIO_DIRECTORY}/tests"

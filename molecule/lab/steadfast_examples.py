@@ -23,8 +23,9 @@ from pathlib import Path
 from typing import Any
 
 import yaml
-from steadfast_lab import Lab
-from steadfast_lab.stand_ins import STAND_INS
+
+from plugins.plugin_utils.lab import Lab
+from plugins.plugin_utils.lab.stand_ins import STAND_INS
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
@@ -218,7 +219,7 @@ class Example:
             f"ANSIBLE_CALLBACK_PLUGINS={HERE / 'callback'}",
             f"ANSIBLE_CONNECTION_PLUGINS={HERE / 'connection'}",
             f"ANSIBLE_SSH_CONTROL_PATH_DIR=/tmp/steadfast-ssh-{os.getpid()}",
-            f"PYTHONPATH={HERE}:{HERE / 'inside'}",
+            f"PYTHONPATH={HERE}:{ROOT}:{HERE / 'inside'}",
             f"LAB_BYTECODE={ROOT / 'build' / 'bytecode'}",
         ]
 

@@ -16,8 +16,9 @@ from typing import Any
 
 import pytest
 from steadfast_examples import HERE, ROOT
-from steadfast_lab import Lab
 from steadfast_playbooks import BY_SSH, ansible_playbook
+
+from plugins.plugin_utils.lab import Lab
 
 GUEST = "192.0.2.2"
 VIP = "192.0.2.10"
@@ -76,7 +77,7 @@ def open_guest(purpose: str, directory: Path) -> Iterator[Guest]:
         machine.wait_for("systemctl is-active multi-user.target")
         with pytest.MonkeyPatch.context() as patch:
             patch.setenv("ANSIBLE_COLLECTIONS_PATH", str(ROOT / "build" / "collections"))
-            patch.setenv("PYTHONPATH", str(HERE), prepend=":")
+            patch.setenv("PYTHONPATH", f"{HERE}:{ROOT}", prepend=":")
             yield machine
     finally:
         subprocess.run([HERE / "lab", "down", "--lab", purpose], check=False)

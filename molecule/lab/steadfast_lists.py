@@ -22,11 +22,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from steadfast_lab import Lab, LabError
 from steadfast_output import find_output_faults, read_secrets
 from steadfast_runs import Drills, Runs, get_verdict_at_own_address
 from steadfast_testing import connect_hosts
 from testinfra.host import Host
+
+from plugins.plugin_utils.lab import Lab, LabError
 
 ROOT = Path(__file__).resolve().parents[2]
 

@@ -7,8 +7,9 @@ from __future__ import annotations
 import re
 from collections.abc import Collection
 
-from steadfast_lab import Lab
 from testinfra.host import Host
+
+from plugins.plugin_utils.lab import Lab
 
 #: What Ansible prints in place of the value of a ``no_log`` option, since 2.22 and before. Its banners end in stars.
 _PLACEHOLDER = re.compile(r"\$REDACTED\$|VALUE_SPECIFIED_IN_NO_LOG_PARAMETER|(?<![* ])\*{8}|(?<!\*)\*{8}(?=[^*\n])")

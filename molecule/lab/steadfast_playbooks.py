@@ -11,7 +11,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from steadfast_lab import Lab
+from plugins.plugin_utils.lab import Lab
 
 CONNECTIONS = Path(__file__).resolve().parent / "connection"
 #: variables with which Ansible connects from the machine `client`, over the network of the lab

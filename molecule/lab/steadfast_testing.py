@@ -27,13 +27,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from steadfast_lab import Lab
-from steadfast_lab.entering import run_in
-from steadfast_lab.errors import LabError
-from steadfast_lab.process import is_alive
 from steadfast_runs import Drills, Runs, drills_of
 from testinfra.backend.base import BaseBackend, CommandResult
 from testinfra.host import Host
+
+from plugins.plugin_utils.lab import Lab
+from plugins.plugin_utils.lab.entering import run_in
+from plugins.plugin_utils.lab.errors import LabError
+from plugins.plugin_utils.lab.process import is_alive
 
 CLIENTS = "lab_clients"
 

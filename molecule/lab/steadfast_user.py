@@ -22,8 +22,9 @@ import ansible
 import yaml
 from steadfast_changes import FirstRun, Snapshot
 from steadfast_examples import ARTEFACT, HERE, Example
-from steadfast_lab.entering import SCRIPTS
-from steadfast_lab.host import list_python_directories
+
+from plugins.plugin_utils.lab.entering import SCRIPTS
+from plugins.plugin_utils.lab.host import list_python_directories
 
 #: The owner of Python's environment can read it whatever the umask was. In place of root, any number will do.
 OPERATOR_UID = Path(sys.prefix).stat().st_uid or 59999

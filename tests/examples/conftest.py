@@ -17,8 +17,9 @@ from pathlib import Path
 
 import pytest
 from steadfast_examples import EXAMPLES
-from steadfast_lab import LabError
 from steadfast_user import UserExample
+
+from plugins.plugin_utils.lab import LabError
 
 #: The files in their order, which needs only one build. Each takes the last place that fits.
 ORDER = ("test_first_run", "test_checkup", "test_first_drill", "test_verbs_*", "test_uninstall", "test_verbs_uninstall")

@@ -14,9 +14,9 @@ import os
 from collections.abc import Iterator
 
 import pytest
-from steadfast_lab import LabError
 from steadfast_verbs import open_example
 
+from plugins.plugin_utils.lab import LabError
 from tests.harm import search
 from tests.harm.cluster import ChangeableExample, Trial
 from tests.harm.model import Change

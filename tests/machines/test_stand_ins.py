@@ -15,8 +15,9 @@ from collections.abc import Iterator
 import pytest
 from steadfast_examples import ROOT, Example
 from steadfast_lab import tomcat
-from steadfast_lab.stand_ins import STAND_INS
 from steadfast_verbs import has_changed
+
+from plugins.plugin_utils.lab.stand_ins import STAND_INS
 
 EL, UBUNTU = STAND_INS
 SYSTEMS = ("heartbeat", "keepalived", "pacemaker", "redis_cluster", "tomcat")

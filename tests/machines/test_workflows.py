@@ -19,8 +19,9 @@ from pathlib import Path
 import pytest
 import yaml
 from steadfast_examples import ROOT, read_example
-from steadfast_lab import images, stand_ins
-from steadfast_lab.engine import find_engine
+
+from plugins.plugin_utils.lab import images, stand_ins
+from plugins.plugin_utils.lab.engine import find_engine
 
 #: What a runner of GitHub has. Its sources and its keys are Ubuntu's, so none of them must look like Debian's.
 PREPARE = """

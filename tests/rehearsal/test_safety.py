@@ -13,10 +13,11 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import pytest
-from steadfast_lab import lifecycle, netns
-from steadfast_rehearsal import twin
-from steadfast_rehearsal.settings import Settings
-from steadfast_rehearsal.survey import Host, Survey
+
+from plugins.plugin_utils.lab import lifecycle, netns
+from plugins.plugin_utils.rehearsal import twin
+from plugins.plugin_utils.rehearsal.settings import Settings
+from plugins.plugin_utils.rehearsal.survey import Host, Survey
 
 if TYPE_CHECKING:
     from tests.rehearsal.conftest import Site

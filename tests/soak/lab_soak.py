@@ -17,8 +17,9 @@ from typing import Callable
 from app import RECORD_START
 from live_cluster import SETTLE_TIMEOUT_S, STABLE_S
 from service_judge import Instance, Overlap, StatusWatch, Violation, check_overlap, is_served, list_service_problems
-from steadfast_lab import Lab
-from steadfast_lab.entering import run_in
+
+from plugins.plugin_utils.lab import Lab
+from plugins.plugin_utils.lab.entering import run_in
 
 ROOT = Path(__file__).resolve().parents[2]
 FILES = Path(__file__).resolve().parent / "lab"
@@ -166,7 +167,7 @@ def _build_lab() -> None:
         "ANSIBLE_COLLECTIONS_PATH": str(ROOT / "build/collections"),
         "ANSIBLE_CONNECTION_PLUGINS": str(ROOT / "molecule/lab/connection"),
         "ANSIBLE_PIPELINING": "1",
-        "PYTHONPATH": str(ROOT / "molecule/lab"),
+        "PYTHONPATH": f"{ROOT}/molecule/lab:{ROOT}",
     }
     playbook = [Path(sys.executable).with_name("ansible-playbook"), *(f"--inventory={path}" for path in inventories)]
     command = [*playbook, "steadfast.ha.heartbeat"]

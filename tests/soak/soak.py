@@ -21,6 +21,7 @@ sys.path.append(str(Path(__file__).resolve().parents[1] / "integration"))
 sys.path.append(str(Path(__file__).resolve().parents[1] / "simulation"))
 sys.path.append(str(Path(__file__).resolve().parents[2] / "plugins"))
 sys.path.append(str(Path(__file__).resolve().parents[2] / "molecule" / "lab"))
+sys.path.append(str(Path(__file__).resolve().parents[2]))
 
 import pytest
 from app import read_uptime

@@ -34,8 +34,9 @@ from module_utils.systems.tomcat.config.catalina import parser as catalina
 from module_utils.systems.tomcat.config.lines import read_lines
 from module_utils.systems.tomcat.config.mod_jk import apache_parser, workers_parser
 from module_utils.systems.tomcat.read.apache import read_with_includes
-from steadfast_lab.errors import LabError
-from steadfast_rehearsal.settings import read_settings
+
+from plugins.plugin_utils.lab.errors import LabError
+from plugins.plugin_utils.rehearsal.settings import read_settings
 
 REFUSED = 3
 

@@ -11,8 +11,9 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 if TYPE_CHECKING:
-    from steadfast_lab import Lab
     from testinfra.host import Host
+
+    from plugins.plugin_utils.lab import Lab
 
 pytestmark = pytest.mark.groups("elasticsearch")
 

@@ -10,9 +10,10 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
-from steadfast_lab import Lab
-from steadfast_lab.errors import LabError
 from testinfra.host import Host
+
+from plugins.plugin_utils.lab import Lab
+from plugins.plugin_utils.lab.errors import LabError
 
 Hosts = dict[str, Host]
 LINKS = {"eth0", "eth1", "/dev/lab-serial"}

@@ -6,7 +6,8 @@ from __future__ import annotations
 
 import pytest
 from interop_pair import Pair
-from steadfast_lab import Lab
+
+from plugins.plugin_utils.lab import Lab
 
 
 @pytest.fixture(scope="session")

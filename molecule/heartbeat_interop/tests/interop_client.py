@@ -9,7 +9,8 @@ import socket
 import struct
 
 from probing import Probe, socket_in
-from steadfast_lab.entering import run_in
+
+from plugins.plugin_utils.lab.entering import run_in
 
 ARP = 0x0806
 #: Not the client's own hardware address: the answers must not correct its ARP cache.

@@ -16,8 +16,9 @@ from typing import Any
 
 import yaml
 from interop_client import Client
-from steadfast_lab import Lab
-from steadfast_lab.entering import run_in
+
+from plugins.plugin_utils.lab import Lab
+from plugins.plugin_utils.lab.entering import run_in
 
 ROOT = Path(__file__).resolve().parents[3]
 NODES = ("node1", "node2")

@@ -11,8 +11,9 @@ from typing import TYPE_CHECKING
 import pytest
 
 if TYPE_CHECKING:
-    from steadfast_lab import Lab
     from testinfra.host import Host
+
+    from plugins.plugin_utils.lab import Lab
 
 NODES = ("node1", "node2", "node3")
 

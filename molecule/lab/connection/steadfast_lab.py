@@ -13,9 +13,10 @@ from typing import Any
 
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.connection import ConnectionBase
-from steadfast_lab.entering import run_in
 from steadfast_lab.fork_client import parse_python_environment, run_program
-from steadfast_lab.process import is_alive
+
+from plugins.plugin_utils.lab.entering import run_in
+from plugins.plugin_utils.lab.process import is_alive
 
 DOCUMENTATION = r"""
 name: steadfast_lab

@@ -1,10 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The lab: systemd containers that stand in for machines, and the faults that happen to them."""
+"""What only the tests need of the lab: its command line, archives, and the client of the fork server.
 
-from __future__ import annotations
-
-from .errors import LabError
-from .lab import Lab
-
-__all__ = ["Lab", "LabError"]
+The lab itself ships with the collection, in ``plugins/plugin_utils/lab``.
+"""

@@ -10,8 +10,8 @@ import shutil
 from collections.abc import Callable
 from pathlib import Path
 
-from .errors import LabError
-from .identity import get_cache_directory
+from plugins.plugin_utils.lab.errors import LabError
+from plugins.plugin_utils.lab.identity import get_cache_directory
 
 
 def ensure_cached_archive(

@@ -12,11 +12,13 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from . import agent, elasticsearch, host, lifecycle, tomcat
-from .errors import LabError, log_progress
-from .identity import Identity, find_checkout_root
-from .lab import Lab
-from .topology import RELEASES
+from plugins.plugin_utils.lab import host, lifecycle
+from plugins.plugin_utils.lab.errors import LabError, log_progress
+from plugins.plugin_utils.lab.identity import Identity, find_checkout_root
+from plugins.plugin_utils.lab.lab import Lab
+from plugins.plugin_utils.lab.topology import RELEASES
+
+from . import elasticsearch, tomcat
 
 #: System -> the function that builds its archive.
 ARCHIVES = {"elasticsearch": elasticsearch.ensure_archive, "tomcat": tomcat.ensure_archive}
@@ -86,7 +88,6 @@ def _build_parser() -> argparse.ArgumentParser:
     command.add_argument("--kernel-alive", action="store_true", help="freeze only processes, not the network")
     add_command("resume", "unfreeze a machine", lab_option).add_argument("node")
     add_command("heal", "end all cuts and losses, put all cables back", lab_option)
-    add_command("agent", "the lab's background process (started by up)", lab_option)
     return parser
 
 
@@ -205,8 +206,6 @@ def _run_command(arguments: argparse.Namespace, root: Path) -> None:
             print(lifecycle.write_inventory(lab))
         elif command in ("exec", "shell"):
             _exec_on_node(lab, arguments)
-        elif command == "agent":
-            agent.serve(lab)
         else:
             _print_json(_run_fault(lab, arguments))
 

@@ -28,9 +28,10 @@ import tempfile
 import zipfile
 from pathlib import Path
 
+from plugins.plugin_utils.lab.errors import LabError
+from plugins.plugin_utils.lab.run import run
+
 from .archive_cache import ensure_cached_archive
-from .errors import LabError
-from .run import run
 
 LAB_FILES = Path(__file__).resolve().parents[1] / "elasticsearch"
 #: major version -> the version that the lab runs

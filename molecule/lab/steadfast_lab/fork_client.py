@@ -8,7 +8,6 @@ once, and forks for each task.
 
 from __future__ import annotations
 
-import importlib.util
 import json
 import os
 import re
@@ -16,21 +15,14 @@ import selectors
 import shlex
 import socket
 import tempfile
-from pathlib import Path
 
-from .entering import LIBRARIES, SCRIPTS, run_in
+from plugins.plugin_utils.lab.entering import LIBRARIES, SCRIPTS, run_in
 
 ADDRESS = "/run/steadfast-lab/fork_server"
 _PYTHON = re.compile(r"/usr/bin/python3(\.\d+)?")
 _NO_TERMINAL = " && sleep 0"  # what Ansible appends where a connection has no terminal
 _SETTING = re.compile(r"\w+=.*", re.DOTALL)
 Result = tuple[int, bytes, bytes]
-
-
-def find_ansible_parent() -> Path | None:
-    """Return the directory that contains the controller's package `ansible`, or None."""
-    spec = importlib.util.find_spec("ansible")
-    return Path(spec.origin).parents[1] if spec and spec.origin else None
 
 
 def parse_python_environment(line: str) -> dict[str, str] | None:

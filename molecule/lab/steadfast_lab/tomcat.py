@@ -8,8 +8,9 @@ import os
 import tempfile
 from pathlib import Path
 
+from plugins.plugin_utils.lab.run import run
+
 from .archive_cache import ensure_cached_archive
-from .run import run
 
 VERSION = "9.0.98"
 #: The plugin that copies an artefact, in a fixed version.

@@ -14,7 +14,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from steadfast_examples import Example
-from steadfast_lab.entering import list_cgroup_files
+
+from plugins.plugin_utils.lab.entering import list_cgroup_files
 
 _INTERVAL_S = 0.1
 _LOCAL_ADDRESS = re.compile(r"-- ([\d.]+)\n(?:.*(?:link|universe).*\n)* +/32 host LOCAL")

@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING
 from steadfast_output import find_output_faults, read_secrets
 
 if TYPE_CHECKING:
-    from steadfast_lab import Lab
     from testinfra.host import Host
+
+    from plugins.plugin_utils.lab import Lab
 
 #: Scenarios that end without a secret in one of these files.
 WITHOUT_SECRETS = ("elasticsearch", "node", "tutorials")

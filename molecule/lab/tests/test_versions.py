@@ -12,8 +12,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from steadfast_lab import Lab
     from testinfra.host import Host
+
+    from plugins.plugin_utils.lab import Lab
 
 #: System -> a command that prints the version, and the pattern of its parts.
 VERSIONS = {

@@ -9,8 +9,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from steadfast_lab import Lab
 from steadfast_playbooks import BY_SSH, ansible_playbook
+
+from plugins.plugin_utils.lab import Lab
 
 SCENARIO = Path(__file__).resolve().parents[1]
 SSH = {**BY_SSH, "ansible_host": "{{ lab_addresses.service | default(inventory_hostname) }}"}

@@ -10,8 +10,9 @@ from collections.abc import Callable
 from pathlib import Path
 
 import pytest
-from steadfast_lab import Lab
 from testinfra.host import Host
+
+from plugins.plugin_utils.lab import Lab
 
 Play = Callable[..., str]
 NAMES = ("networkd", "ifupdown", "manager")

@@ -12,8 +12,9 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 if TYPE_CHECKING:
-    from steadfast_lab import Lab
     from testinfra.host import Host
+
+    from plugins.plugin_utils.lab import Lab
 
 WORKERS = ("app1", "app2", "app3")
 AJP = (Path(__file__).resolve().parents[3] / "plugins/module_utils/systems/tomcat/read/ajp.py").read_text(

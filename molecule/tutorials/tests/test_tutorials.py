@@ -14,11 +14,12 @@ from typing import Any
 
 import pytest
 import yaml
-from steadfast_lab import Lab
-from steadfast_lab.entering import LIBRARIES, SCRIPTS
-from steadfast_lab.inventory import build_network_facts
 from steadfast_playbooks import BY_SSH, ansible_playbook
 from testinfra.host import Host
+
+from plugins.plugin_utils.lab import Lab
+from plugins.plugin_utils.lab.entering import LIBRARIES, SCRIPTS
+from plugins.plugin_utils.lab.inventory import build_network_facts
 
 SCENARIO = Path(__file__).resolve().parents[1]
 INVENTORIES = SCENARIO.parents[1] / "inventories"

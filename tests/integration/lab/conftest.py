@@ -9,8 +9,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from steadfast_lab import Lab, lifecycle
-from steadfast_lab.identity import Identity, find_checkout_root
+
+from plugins.plugin_utils.lab import Lab, lifecycle
+from plugins.plugin_utils.lab.identity import Identity, find_checkout_root
 
 TOPOLOGY = """
 lab: itest

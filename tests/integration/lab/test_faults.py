@@ -9,10 +9,11 @@ import time
 from typing import Callable
 
 import pytest
-from steadfast_lab import Lab, LabError
-from steadfast_lab.entering import run_in
-from steadfast_lab.inventory import POWER_PORT
-from steadfast_lab.nodes import PACKAGE_PORT
+
+from plugins.plugin_utils.lab import Lab, LabError
+from plugins.plugin_utils.lab.entering import run_in
+from plugins.plugin_utils.lab.inventory import POWER_PORT
+from plugins.plugin_utils.lab.nodes import PACKAGE_PORT
 
 pytestmark = pytest.mark.needs_root
 

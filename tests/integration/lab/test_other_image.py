@@ -9,9 +9,10 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from steadfast_lab import images, lifecycle
-from steadfast_lab.engine import find_engine
-from steadfast_lab.identity import Identity, find_checkout_root
+
+from plugins.plugin_utils.lab import images, lifecycle
+from plugins.plugin_utils.lab.engine import find_engine
+from plugins.plugin_utils.lab.identity import Identity, find_checkout_root
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs_root]
 BASE = f"{images.REPOSITORY}:plain-trixie"

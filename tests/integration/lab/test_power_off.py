@@ -11,7 +11,8 @@ import struct
 import time
 
 import pytest
-from steadfast_lab import Lab, netns
+
+from plugins.plugin_utils.lab import Lab, netns
 
 pytestmark = pytest.mark.needs_root
 

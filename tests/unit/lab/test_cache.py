@@ -13,7 +13,8 @@ from typing import Any
 from urllib.parse import urlsplit
 
 import pytest
-from steadfast_lab import cache
+
+from plugins.plugin_utils.lab import cache
 
 HOSTS = frozenset({"mirror.example"})
 BASE = "http://mirror.example/debian"

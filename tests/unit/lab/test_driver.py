@@ -9,11 +9,12 @@ import sys
 from pathlib import Path
 
 import pytest
-from steadfast_lab import LabError, agent_process, images, process, state
-from steadfast_lab.freezer import find_control_file
-from steadfast_lab.identity import Identity, hash_checkout
-from steadfast_lab.inventory import make_inventory
-from steadfast_lab.topology import make_plan
+
+from plugins.plugin_utils.lab import LabError, agent_process, images, process, state
+from plugins.plugin_utils.lab.freezer import find_control_file
+from plugins.plugin_utils.lab.identity import Identity, hash_checkout
+from plugins.plugin_utils.lab.inventory import make_inventory
+from plugins.plugin_utils.lab.topology import make_plan
 
 PLAN = make_plan({"lab": "x", "nodes": {"a": {"groups": ["g"], "vars": {"color": "red"}}, "b": {}}}, seed="1")
 

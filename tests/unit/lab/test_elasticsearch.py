@@ -10,7 +10,8 @@ from pathlib import Path
 
 import pytest
 from steadfast_lab import elasticsearch
-from steadfast_lab.errors import LabError
+
+from plugins.plugin_utils.lab.errors import LabError
 
 
 def test_an_archive_is_the_same_whenever_it_is_packed(tmp_path: Path) -> None:

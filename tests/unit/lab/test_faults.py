@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import pytest
-from steadfast_lab import LabError
-from steadfast_lab.faults import Cut, Faults, add_cuts, faults_from_dict, make_cuts, render_ruleset
-from steadfast_lab.topology import make_plan
+
+from plugins.plugin_utils.lab import LabError
+from plugins.plugin_utils.lab.faults import Cut, Faults, add_cuts, faults_from_dict, make_cuts, render_ruleset
+from plugins.plugin_utils.lab.topology import make_plan
 
 NODES = {"a": {}, "b": {}, "c": {"networks": ["service"]}, "d": {"networks": ["cluster"]}}
 PLAN = make_plan({"lab": "x", "nodes": NODES}, seed="1")

@@ -14,8 +14,9 @@ from typing import Any
 from xml.etree import ElementTree
 
 import pytest
-from steadfast_lab.errors import LabError
-from steadfast_lab.power_service import PowerServer
+
+from plugins.plugin_utils.lab.errors import LabError
+from plugins.plugin_utils.lab.power_service import PowerServer
 
 AGENT = Path(__file__).resolve().parents[3] / "molecule" / "lab" / "agents" / "fence_steadfast_lab"
 

@@ -17,8 +17,10 @@ from pathlib import Path
 import pytest
 from steadfast_lab import fork_client
 
+from plugins.plugin_utils.lab.host import find_ansible_parent
+
 SCRIPT = Path(fork_client.__file__).parents[1] / "inside" / "fork_server.py"
-LIBRARIES = fork_client.find_ansible_parent()
+LIBRARIES = find_ansible_parent()
 
 
 @pytest.fixture(name="init_pid")

@@ -5,7 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from steadfast_lab import host
+
+from plugins.plugin_utils.lab import host
 
 
 @pytest.fixture

@@ -12,8 +12,9 @@ from types import SimpleNamespace
 
 import pytest
 import steadfast_lists
-from steadfast_lab import Lab, LabError
 from steadfast_lists import Cluster
+
+from plugins.plugin_utils.lab import Lab, LabError
 
 pytest_plugins = ["pytester"]
 

@@ -5,8 +5,9 @@
 from __future__ import annotations
 
 import pytest
-from steadfast_lab.errors import LabError
-from steadfast_lab.other_images import Distribution, parse_os_release
+
+from plugins.plugin_utils.lab.errors import LabError
+from plugins.plugin_utils.lab.other_images import Distribution, parse_os_release
 
 
 @pytest.mark.parametrize(

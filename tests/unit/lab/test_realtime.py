@@ -6,7 +6,15 @@ import shutil
 from pathlib import Path
 
 import pytest
-from steadfast_lab.realtime import CLIENTS, CLIENTS_US, PARENT_US, RUNTIME_FILE, allow_realtime, revoke_realtime
+
+from plugins.plugin_utils.lab.realtime import (
+    CLIENTS,
+    CLIENTS_US,
+    PARENT_US,
+    RUNTIME_FILE,
+    allow_realtime,
+    revoke_realtime,
+)
 
 V1 = "6:freezer:/libpod_parent/libpod-a\n1:cpu:/libpod_parent/libpod-a\n0::/libpod_parent/libpod-a/init.scope\n"
 

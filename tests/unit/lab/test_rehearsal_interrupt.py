@@ -7,7 +7,8 @@ from __future__ import annotations
 import threading
 
 import pytest
-from steadfast_rehearsal import cli
+
+from plugins.plugin_utils.rehearsal import cli
 
 
 @pytest.mark.parametrize("does_start", [True, False])

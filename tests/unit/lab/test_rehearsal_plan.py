@@ -13,12 +13,13 @@ from unittest.mock import Mock
 import pytest
 import yaml
 from steadfast_examples import ROOT
-from steadfast_lab import LabError
-from steadfast_lab.topology import NODE_NAME
-from steadfast_rehearsal import boards, limits, playbooks, survey, twin
-from steadfast_rehearsal.settings import Settings, parse_settings
-from steadfast_rehearsal.story import Story
-from steadfast_rehearsal.survey import Host, Stack, Survey
+
+from plugins.plugin_utils.lab import LabError
+from plugins.plugin_utils.lab.topology import NODE_NAME
+from plugins.plugin_utils.rehearsal import boards, limits, playbooks, survey, twin
+from plugins.plugin_utils.rehearsal.settings import Settings, parse_settings
+from plugins.plugin_utils.rehearsal.story import Story
+from plugins.plugin_utils.rehearsal.survey import Host, Stack, Survey
 
 DEVICES = [
     {"name": f"board-{name}", "agent": "fence_ipmilan", "nodes": [name], "parameters": {"ip": ip, "username": "fence"}}
@@ -231,7 +232,7 @@ def test_the_cause_of_a_failed_verify_is_found_in_its_output() -> None:
 
 def test_a_change_that_no_client_has_watched_is_not_tested(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
     run = Mock(**{"wait.return_value": True, "list_changes.return_value": {}, "list_hosts.return_value": ["a"]})
-    monkeypatch.setattr("steadfast_rehearsal.story.PlaybookRun", lambda *_arguments: run)
+    monkeypatch.setattr("plugins.plugin_utils.rehearsal.story.PlaybookRun", lambda *_arguments: run)
     monkeypatch.setattr("os.setpriority", Mock())
     sandbox = Mock(**{"settings.prepare": None})
     story = Story(sandbox, make_survey(PAIR), tmp_path, tmp_path, ("main", tmp_path), tmp_path, [])

@@ -9,8 +9,9 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from steadfast_lab import LabError
-from steadfast_rehearsal import repository
+
+from plugins.plugin_utils.lab import LabError
+from plugins.plugin_utils.rehearsal import repository
 
 
 @pytest.fixture

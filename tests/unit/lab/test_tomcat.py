@@ -9,7 +9,8 @@ from pathlib import Path
 
 import pytest
 from steadfast_lab import tomcat
-from steadfast_lab.errors import LabError
+
+from plugins.plugin_utils.lab.errors import LabError
 
 MAVEN = """#!/bin/sh
 for word; do case $word in -DoutputDirectory=*) place=${word#*=};; -Dartifact=*) what=${word#*=};; esac; done

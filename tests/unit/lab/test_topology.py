@@ -8,8 +8,9 @@ from typing import Any
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
-from steadfast_lab import LabError, addresses
-from steadfast_lab.topology import RESERVED, Plan, make_plan, plan_from_dict
+
+from plugins.plugin_utils.lab import LabError, addresses
+from plugins.plugin_utils.lab.topology import RESERVED, Plan, make_plan, plan_from_dict
 
 PAIR: dict[str, Any] = {
     "lab": "pair",

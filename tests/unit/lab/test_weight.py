@@ -5,7 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from steadfast_lab.weight import DEFAULT_WEIGHT, LAB_WEIGHT, SHARES_FILE, raise_weight, restore_weight
+
+from plugins.plugin_utils.lab.weight import DEFAULT_WEIGHT, LAB_WEIGHT, SHARES_FILE, raise_weight, restore_weight
 
 
 @pytest.fixture

@@ -20,6 +20,9 @@ import yaml
 SHARED = ("plugins/module_utils/host/deletion.py", "plugins/module_utils/host/ownership.py")
 #: (file, finding) -> why it cannot use the shared functions, and why it is safe. Each excuses one place.
 EXCEPTIONS = {
+    ("plugins/plugin_utils/lab/nodes.py", "find -delete"): "in the /dev of a new container, before its first process",
+    ("plugins/plugin_utils/lab/other_images.py", "rm -r"): "in the container that builds an image; it has no volume",
+    ("plugins/plugin_utils/lab/stand_ins.py", "rm -r"): "in the container that builds an image; it has no volume",
     (
         "plugins/module_utils/daemon/host/paths.py",
         "os.chown",

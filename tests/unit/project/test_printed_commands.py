@@ -31,7 +31,7 @@ OPTIONS = {
     "corosync-cmapctl": "g s",
     "corosync-quorumtool": "s",
     "corosync-qdevice-tool": "s",
-    "firewall-cmd": "complete-reload list-all list-all-zones permanent reload state",
+    "firewall-cmd": "add-port complete-reload list-all list-all-zones permanent reload state",
     "journalctl": "b e f k o t u boot lines no-pager output output-fields quiet since unit",
     "systemctl": "failed kill-who no-block no-pager now property quiet signal value",
 }

@@ -20,6 +20,8 @@ LOCKS = {
     "drill/fault/record.py": "mode 0600",
     "drill/probe/run_directory.py": "mode 0600",
     "pipeline/operations/lock.py": "umask 077",
+    "plugins/plugin_utils/lab/images.py": "in the cache of root, on a machine for tests",
+    "plugins/plugin_utils/lab/state.py": "on a machine for tests, and the wait has a limit",
     "plugins/plugin_utils/runtime/locks.py": "in Ansible's private directory",
     "systems/keepalived/programs/cloud.py": "in a directory with mode 0700",
     "systems/redis_cluster/programs/handover/master.py": "only Redis can read the file, and the wait has a limit",
@@ -49,6 +51,8 @@ LISTENERS = {
     "daemon/host/links/probes.py": "ARP",
     "daemon/host/loop.py": "udp/694",
     "daemon/host/net/duplicates.py": "ARP",
+    "plugins/plugin_utils/lab/cache.py": "tcp/3142",
+    "plugins/plugin_utils/lab/power_service.py": "tcp/8440",
     "systems/keepalived/programs/peers.py": "vrrp",
     "systems/keepalived/change/adverts.py": "vrrp",
 }
