@@ -149,6 +149,12 @@ releases:
         that run.
       - all systems - verify fails with ``unfinished-change`` after an interrupted
         run. Run the playbook of the system again.
+      - drill - a probe with ``read_command`` fails the drill if an acknowledged write
+        is lost. To allow that, give it a budget with ``lost_writes``.
+      - drill - for each VIP with a check, the standard series also stops and freezes
+        your service on the holder. A cluster that only watches the process or the
+        unit now fails, because it misses a frozen service. Add ``health_checks``.
+        To play only the former steps, write them into ``drill_series``.
       - elasticsearch - **backups of earlier versions lack all data streams**, and
         all indices whose name begins with a dot. On version 7, they also lack closed
         indices. Run ``elasticsearch_backup`` now. ``elasticsearch_snapshot_indices``
@@ -405,12 +411,22 @@ releases:
         version is refused, and no longer called damaged. See ``docs/stored-files.md``.
       - all systems - a gate that protects against an outage only warns if no client
         is served, or if the run returns to the last good state.
+      - drill - ``drill_rejoin_playbook`` rebuilds a lost primary of a database, so
+        that the drill ends with a whole cluster.
       - drill - a series notes its time and its result on the nodes, for ``steadfast-health``.
+      - drill - if clients are not served again, the report names the cause. The lines
+        that the drill's own questions cause are no events.
+      - drill - the plan and the report list what the series does not try. ``drill_vip_unit``
+        names a service that the drill does not find.
+      - drill - the probes ``http`` and ``command`` ask less often if their answers
+        are slow. A probe that asks too seldom for its budget is inconclusive.
       - elasticsearch - if a setting changes that acts only on the master, a changed
         node becomes the master before the former one restarts.
       - elasticsearch - the plan also has rows for the removal of secrets, for declared
         objects that are written after a change, for the wait of a repeated drain,
         and for the end of an allocation limit before ``elasticsearch_restart``.
+      - examples - each page in ``docs/examples`` has a directory to rehearse. PostgreSQL
+        and MariaDB get playbooks, and a probe that writes rows.
       - heartbeat - the plan shows that a reload clears the failures of groups, and
         that a migration installs support files and changes the metrics.
       - heartbeat, keepalived, pacemaker - ``cloud_address`` has the new key ``interval``,
@@ -455,6 +471,7 @@ releases:
         repository has no earlier one.
     fragments:
     - 4.0.0-cloud.yml
+    - 4.0.0-drills.yml
     - 4.0.0-elasticsearch.yml
     - 4.0.0-files.yml
     - 4.0.0-health.yml

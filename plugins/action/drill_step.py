@@ -35,6 +35,7 @@ from ..module_utils.pipeline.types import CommonParams, StateQuery
 from ..module_utils.pipeline.variables.clients import parse_client_ports
 from ..plugin_utils.drill.clock import measure_clock
 from ..plugin_utils.drill.health import assess_layers
+from ..plugin_utils.drill.rejoin import check_playbook, run_playbook
 from ..plugin_utils.drill.settings import DrillVariables
 from ..plugin_utils.drill.store import load_machine, save_machine
 from ..plugin_utils.runtime.ansible_internals import connect_to_controller, forget_remote_directory, list_extra_names
@@ -129,6 +130,8 @@ class ActionModule(ActionBase):
         try:
             clusters = self._variables.read_settings(is_gameday=is_gameday, is_check_mode=self._is_check_mode())
             for settings in clusters:
+                if settings.rejoin_playbook:
+                    check_playbook(settings.rejoin_playbook, settings.nodes[0])
                 for layer in settings.layers:
                     parse_client_ports(self._variables.get_host_variable(layer.nodes[0], clients.VARIABLE))
             machine = begin_clusters(clusters)
@@ -210,6 +213,9 @@ class ActionModule(ActionBase):
         if request.state:
             layers = [layer for layer in self._machine.settings.layers if host in layer.nodes]
             reply.state = {layer.system: self._read_state(layer, host, request.state) for layer in layers}
+        if request.rejoin:
+            run_playbook(self._machine.settings.rejoin_playbook, request.rejoin, self._machine.report_dir)
+            self._result["changed"] = True
         if request.probe:
             reply.probe = self._run_module("drill_probe", request.probe)
         if request.fault:

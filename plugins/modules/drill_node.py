@@ -66,6 +66,10 @@ ports:
   description: The TCP ports that are open on all addresses.
   type: list
   returned: success
+sockets:
+  description: The TCP sockets that wait for clients, each with C(address), C(port) and the C(units) of its processes.
+  type: list
+  returned: success
 systems:
   description: The systems of this collection that run on the node.
   type: list
@@ -113,6 +117,7 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.listeners import
 from ansible_collections.steadfast.ha.plugins.module_utils.host.log_files import read_log_files
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process_table import read_unit_name
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process_unit import attach_process, notice_exit
 from ansible_collections.steadfast.ha.plugins.module_utils.host.running_systems import list_running_systems
 
@@ -149,6 +154,11 @@ def repeat_command(module: NodeModule, command: str, timeout_s: float) -> tuple[
     return has_waited, ""
 
 
+def list_units(pids: list[int]) -> list[str]:
+    """Return the services that these processes run in, without their suffix."""
+    return sorted({read_unit_name(str(pid)) for pid in pids} - {""})
+
+
 def main() -> None:
     """Run the module."""
     module = NodeModule(
@@ -183,6 +193,11 @@ def main() -> None:
         changed=has_started or bool(params["heal_command"] or params["process"]),
         addresses=[entry["address"] for name, entries in interfaces.items() if name != "lo" for entry in entries],
         ports=sorted({entry["port"] for entry in everywhere if entry["protocol"] == "tcp"}),
+        sockets=[
+            {"address": entry["address"], "port": entry["port"], "units": list_units(entry["pids"])}
+            for entry in listeners
+            if entry["protocol"] == "tcp"
+        ],
         systems=list_running_systems(),
         host_name=os.uname().nodename,
         has_started=has_started,

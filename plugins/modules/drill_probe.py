@@ -261,6 +261,10 @@ problems:
   type: dict
   returned: unless O(state=absent)
   sample: {page: "connection refused at 192.0.2.10:80"}
+latencies_ms:
+  description: For each probe that was answered, the time of its fastest answer.
+  type: dict
+  returned: for O(state=started) and O(state=tried)
 mysql_probes:
   description: The probes of the kind V(tcp) that MariaDB or MySQL has greeted. They were run as V(mysql).
   type: list

@@ -24,7 +24,8 @@ options:
     description: The phase of this task. Nothing is done if the drill is in another one.
     type: str
     required: true
-    choices: [find, series, gameday, check, client, plan, probe, break, settle, collect, heal, judge, record, end]
+    choices: [find, series, gameday, check, client, plan, probe, break, rejoin, settle, collect, inspect, heal,
+      judge, record, end]
 """
 
 EXAMPLES = r"""

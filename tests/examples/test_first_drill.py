@@ -19,6 +19,8 @@ from steadfast_verbs import has_changed
 pytestmark = pytest.mark.logged
 
 COMMAND = ("steadfast.ha.drill", "-e", "drill_confirm=yes")
+#: These have a health check, so the drill also stops and freezes their service.
+VIP_EXAMPLES = ("heartbeat", "keepalived", "pacemaker")
 LEFTOVERS = "ls -d /run/steadfast-fault /var/lib/steadfast-drill 2>/dev/null; nft list tables | grep steadfast_fault"
 #: TCP keepalive counts from the last packet. By chance, that came up to transport.tcp.keep_idle before the cut.
 KEEP_IDLE_US = 2_000_000
@@ -39,7 +41,7 @@ def test_the_drill_passes(example: UserExample) -> None:
     # tests/workloads has the drill of Tomcats together with their VIP.
     output = example.check_playbook(*COMMAND, *(["-e", "ha_system=tomcat"] if example.system == "tomcat" else []))
     report = json.loads((example.directory / "build/drill/report.json").read_text(encoding="utf-8"))
-    assert [run["verdict"] for run in report["runs"]] == ["pass"] * 5
+    assert [run["verdict"] for run in report["runs"]] == ["pass"] * (7 if example.name in VIP_EXAMPLES else 5)
     assert len(output.splitlines()) <= 60 * len(re.findall(r"(?m)^[A-Z]+  .*: ", output.partition("Run each drill")[2]))
     assert list_leftovers(example) == []
     assert not has_changed(example.check_playbook(f"steadfast.ha.{example.system}_verify"))

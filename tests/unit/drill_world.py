@@ -54,6 +54,8 @@ class World:
     faults: dict[str, tuple[str, str]] = field(default_factory=dict)
     probes: set[str] = field(default_factory=set)
     screen: str = ""
+    #: see ``Assessment``
+    other_profiles: Mapping[str, Profile] = field(default_factory=dict)
 
     def play(self, **settings: Any) -> Machine:
         machine = begin_series(Settings(**{"id": "t", "nodes": NODES, "system": "x", "may_break": True, **settings}))
@@ -68,7 +70,8 @@ class World:
     def assess(self, _states: object, facts: object) -> Assessment:
         if facts and self.assessments:
             return self.assessments.pop(0)
-        return Assessment(holders=[self.profile.holder], profile=self.profile) if facts else Assessment()
+        whole = Assessment(holders=[self.profile.holder], profile=self.profile, other_profiles=self.other_profiles)
+        return whole if facts else Assessment()
 
     def answer(self, host: str, request: Request) -> Reply:
         self.requests.append((host, request))

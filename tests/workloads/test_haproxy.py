@@ -75,10 +75,12 @@ def test_a_second_run_and_verify_disturb_no_client(example: Balancers) -> None:
 
 
 def test_the_drill_asks_the_web_servers(example: Balancers) -> None:
-    with example.watch(5):
+    # The health check needs up to 7.5 s, in which curl is refused five times a second.
+    with example.watch(45):
         output = example.check_playbook("steadfast.ha.drill", "-e", "drill_confirm=yes")
+    assert "is haproxy.service, which has port 80" in output
     assert f"page ({example.vip}:80)" in output
-    assert "5 drills, all within budget" in output
+    assert "7 drills, all within budget" in output
 
 
 def test_maintain_restarts_each_haproxy(example: Balancers) -> None:

@@ -57,10 +57,10 @@ def test_all_clusters_are_drilled_with_one_report(stack: WebStack) -> None:
     shutil.rmtree(stack.directory / "build/drill", ignore_errors=True)
     output = stack.check_playbook("steadfast.ha.drill", "-e", "drill_confirm=yes", "-e", "ha_system=all")
     report = json.loads((stack.directory / "build/drill/report.json").read_text())
-    assert (report["verdict"], len(report["runs"]), output.count("=== Result: drill")) == ("pass", 14, 1)
+    assert (report["verdict"], len(report["runs"]), output.count("=== Result: drill")) == ("pass", 16, 1)
     of_user = [run for run in report["runs"] if run["title"].startswith("tomcat")]
-    assert [run["fault"]["target"][:-1] for run in of_user] == ["lb", "lb", "app", "app"]
-    assert [run["probes"][0]["measures"]["lost_sessions"] for run in of_user] == [0] * 4
+    assert [run["fault"]["target"][:-1] for run in of_user] == ["lb"] * 4 + ["app"] * 2
+    assert [run["probes"][0]["measures"]["lost_sessions"] for run in of_user] == [0] * 6
 
 
 def test_a_session_that_ends_between_two_steps_fails_the_drill(stack: WebStack) -> None:

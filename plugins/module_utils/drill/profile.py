@@ -116,6 +116,11 @@ class Profile:
     files: Mapping[str, ClientFile] = field(default_factory=dict)
     #: addresses that move between the nodes
     vips: Sequence[str] = ()
+    #: the one of them that the probes ask, and one address of each other set that moves together
+    vip: str = ""
+    other_vips: Sequence[str] = ()
+    #: The units or programs that the resources and checks of ``vip`` name. None if no service is watched there.
+    watched: Optional[Sequence[str]] = None
     #: nodes that cannot become the holder, so that one of them can be the client
     bystanders: Sequence[str] = ()
     #: why it can destroy stored data to cut the holder off, or ''

@@ -39,12 +39,16 @@ class Listener(TypedDict):
     uid: int
 
 
-class _Pages(TypedDict, total=False):
+class _Details(TypedDict, total=False):
     #: the URLs of the health checks. At the same port, verify and drill ask the VIP for the same page.
     pages: list[str]
+    #: the units that the checks name, also those without a socket
+    checked_units: list[str]
+    #: offers with the same group move together
+    group: str
 
 
-class Offer(_Pages):
+class Offer(_Details):
     """What the holder of some VIPs offers to clients."""
 
     #: of the group, instance or resource

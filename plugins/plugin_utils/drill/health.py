@@ -6,13 +6,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from typing import Any
+from typing import Any, Union
 
 from ...module_utils.catalogue import clients
 from ...module_utils.catalogue.acceptance import Acceptance
 from ...module_utils.catalogue.output import format_findings
 from ...module_utils.catalogue.rule import apply_rules
 from ...module_utils.drill.engine.types import Assessment, Layer, NodeFacts, Settings
+from ...module_utils.drill.profile import Profile
 from ...module_utils.drill.stack import choose_address, join_profiles
 from ...module_utils.pipeline.errors import ValidationError
 from ...module_utils.pipeline.operations.drill import DrillQuery
@@ -78,4 +79,14 @@ def _assess_states(system: AnySystem, query: DrillQuery[Any], acceptance: Accept
         profile = system.describe_drill(query)
     except ValidationError as error:
         return Assessment(holders=holders, profile_error=str(error))
-    return Assessment(holders=holders, profile=profile)
+    other_vips = () if query.vip or query.has_own_probes else profile.other_vips
+    others = {vip: _describe_vip(system, replace(query, vip=vip)) for vip in other_vips}
+    return Assessment(holders=holders, profile=profile, other_profiles=others)
+
+
+def _describe_vip(system: AnySystem, query: DrillQuery[Any]) -> Union[Profile, str]:
+    """Return the profile of ``query.vip``, or why it has none."""
+    try:
+        return system.describe_drill(query)
+    except ValidationError as error:
+        return str(error)

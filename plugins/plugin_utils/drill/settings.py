@@ -26,6 +26,7 @@ from ..runtime.inventory import open_inventory
 from ..variables.acceptance import check_accepted_names, read_acceptance
 from ..variables.names import check_names, check_selectors
 from ..variables.resolve import load_options, resolve_variables, to_builtin
+from .rejoin import find_playbook
 from .store import load_progress
 
 _COMMANDS = tuple(f"drill_{field.name}_command" for field in dataclasses.fields(Commands))
@@ -108,6 +109,7 @@ class DrillVariables:
             drills=_list_drills(values, is_gameday),
             budgets={**budgets, **values["budgets"]},
             commands={node: self._read_commands(node) for node in nodes},
+            rejoin_playbook=find_playbook(values["rejoin_playbook"]),
             report_dir=report_dir,
             is_gameday=is_gameday,
             progress=load_progress(report_dir) if is_gameday and values["resume_enabled"] else None,

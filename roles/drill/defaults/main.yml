@@ -9,6 +9,7 @@ drill_confirm: false
 drill_client: ""
 drill_nodes: ""
 drill_vip: ""
+drill_vip_unit: ""
 drill_service: ""
 drill_probes: []
 
@@ -16,6 +17,7 @@ drill_probes: []
 drill_series: []
 drill_fault: ""
 drill_target: holder
+drill_rejoin_playbook: ""
 
 # Budgets
 drill_budgets: {}

@@ -24,6 +24,11 @@ argument_specs:
         type: str
         default: ''
         description: The address to watch, if the cluster has several.
+      drill_vip_unit:
+        type: str
+        default: ''
+        description: The systemd unit that serves clients at that address. The standard series stops and freezes it. Unless set, the unit that has
+          the port of the clients, or else the one that a resource or a check names.
       drill_service:
         type: str
         default: ''
@@ -84,6 +89,11 @@ argument_specs:
         type: str
         default: holder
         description: The target of O(drill_fault).
+      drill_rejoin_playbook:
+        type: str
+        default: ''
+        description: The path of a playbook that rebuilds a lost primary of a database, so that the drill can measure its return. The variable
+          C(lost_node) names the node. Unless set, the drill ends after that loss.
       drill_budgets:
         type: dict
         default: {}

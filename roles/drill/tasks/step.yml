@@ -16,6 +16,13 @@
   delegate_to: "{{ item }}"
   become: "{{ __drill_become }}"
 
+- name: Run drill_rejoin_playbook, if the node needs a rebuild
+  steadfast.ha.drill_step:
+    phase: rejoin
+  loop: "{{ query('steadfast.ha.drill_pending', 'rejoin') }}"
+  delegate_to: "{{ item }}"
+  become: "{{ __drill_become }}"
+
 - name: Wait until the nodes have settled
   steadfast.ha.drill_step:
     phase: settle
@@ -27,6 +34,13 @@
   steadfast.ha.drill_step:
     phase: collect
   loop: "{{ query('steadfast.ha.drill_pending', 'collect') }}"
+  delegate_to: "{{ item }}"
+  become: "{{ __drill_become }}"
+
+- name: Look for the cause, if the client is not served
+  steadfast.ha.drill_step:
+    phase: inspect
+  loop: "{{ query('steadfast.ha.drill_pending', 'inspect') }}"
   delegate_to: "{{ item }}"
   become: "{{ __drill_become }}"
 

@@ -171,3 +171,15 @@ def test_a_heartbeat_drill_stops_the_unit_that_the_inventory_names() -> None:
     states["n1"]["offers"] = [make_offer(states["n1"]["status"]["groups"][0]["key"])]
     query = DrillQuery(states, {"n1": []}, "", None, lambda _host, name: {"heartbeat_service_name": "vip"}.get(name))
     assert set(heartbeat.describe_drill(query).units.values()) == {"vip.service"}
+
+
+def test_addresses_that_move_together_are_one_service() -> None:
+    pair = [{**make_offer(name, address, 80), "group": "pair"} for name, address in (("a", VIP), ("b", "2001:db8::1"))]
+    offers = {"n1": pair, "n2": [make_offer("api", "192.0.2.200", 80)]}
+    assert choose_vip(offers, make_query()).other_vips == ["192.0.2.200"]
+    assert choose_vip(offers, make_query(vip="192.0.2.200")).other_vips == [VIP]
+
+
+def test_an_unknown_service_gets_few_connections() -> None:
+    probes = choose_vip({"n1": [make_offer("db", VIP, 80, 5432)]}, make_query()).probes
+    assert [probe["interval_ms"] for probe in probes[1:]] == [20, 100]

@@ -33,7 +33,7 @@ OPTIONS = {
     "corosync-qdevice-tool": "s",
     "firewall-cmd": "add-port complete-reload list-all list-all-zones permanent reload state",
     "journalctl": "b e f k o t u boot lines no-pager output output-fields quiet since unit",
-    "systemctl": "failed kill-who no-block no-pager now property quiet signal value",
+    "systemctl": "failed full kill-who no-block no-legend no-pager now plain property quiet signal state type value",
 }
 #: what only some platforms have -> what the same text has to name for the others
 ALTERNATIVES = {

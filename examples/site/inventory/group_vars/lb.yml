@@ -7,7 +7,9 @@ keepalived_instances:
     interface: "{{ ansible_facts.default_ipv4.interface }}"
     virtual_router_id: "{{ lb_router_id }}"
     addresses: ["{{ lb_vip }}"]
-    track_scripts: [chk_nginx]
+    track_scripts: [chk_nginx]          # restarts an nginx that has ended
+    health_checks:                      # moves the VIP if nginx does not answer
+      - {url: "http://127.0.0.1/"}
 keepalived_scripts:
   - {name: chk_nginx, service: nginx.service}
 node_firewall_openings:

@@ -17,6 +17,8 @@ from .timeline import ProbeAnalysis
 from .writes import WriteSummary
 
 BLIND_MS = 100.0
+#: An outage is exact to one interval of its probe. Up to this interval, no verdict minds that.
+COARSE_MS = 200
 EVERY_PROBE = "*"
 #: As operators write them: name or kind of a probe, or ``*`` -> the outage in milliseconds, or measure -> limit.
 Budgets = Mapping[str, Union[float, Mapping[str, float]]]

@@ -42,8 +42,10 @@ _NOISE = re.compile(
     # Pacemaker announces each action twice before its result, and each step of its own state machine
     | Requesting\ local\ execution | Initiating\ \w+\ operation | Calculated\ transition | State\ transition\ S_
     | Result\ of\ (?:monitor|probe)\ operation\ .*:\ (?i:ok)$
-    # the logins of the probe for MariaDB
-    | 'steadfast-probe'
+    # what the drill's own questions cause: keepalived's dumps, the logins of the probe for MariaDB, and its connections
+    # that PostgreSQL and HAProxy log
+    | Printing\ .*\ on\ signal | 'steadfast-probe' | incomplete\ startup\ packet | \bConnect\ from\ \S+\ to\b
+    | \ \d+/-?\d+/\+?\d+\ \+?\d+\ [-A-Za-z]{2}\ \d+/\d+/\d+/\d+/\+?\d+\ \d+/\d+$
     # mod_jk reports one failure at each level of its code
     | jk_open_socket:: | \)\ connecting\ to\ (?:backend|tomcat)\ failed | Service\ error=
     | sending\ request\ to\ tomcat\ failed\ \(recoverable\)

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from enum import Enum
 from typing import Optional, TypedDict
 
-from .measures import MEASURES, Budget, Measure, format_duration
+from .measures import COARSE_MS, MEASURES, Budget, Measure, format_duration
 
 
 class Result(str, Enum):
@@ -122,6 +122,13 @@ def _judge_outage(probe: str, evidence: Evidence, limit: Optional[int], budget: 
     if not evidence.recovered:
         reason = f"the service was away for {format_duration(value)} and had not come back when the run ended"
         return Row(probe, measure.name, value, limit, Result.FAIL, reason)
+    # A budget of 0 asks only that no attempt is lost.
+    if limit and evidence.interval_us > max(1000 * COARSE_MS, abs(value - limit)):
+        reason = (
+            f"one probe every {format_duration(evidence.interval_us)} cannot tell an outage of "
+            f"{format_duration(value)} from the budget of {format_duration(limit)}. Ask more often"
+        )
+        return Row(probe, measure.name, value, limit, Result.INCONCLUSIVE, reason)
     return _judge_measure(probe, measure, limit, evidence, budget)
 
 

@@ -6,10 +6,22 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ..probe.spec import ADDRESS_KINDS, ProbeOptions, SpecError, parse_run, switch_to_mysql
+from ..analysis.measures import COARSE_MS
+from ..probe.spec import (
+    ADDRESS_KINDS,
+    MAX_PROBES,
+    ProbeOptions,
+    SpecError,
+    get_port,
+    parse_probe,
+    parse_run,
+    switch_to_mysql,
+)
 from ..profile import Profile
+from .pace import TRIAL_INTERVAL_MS, choose_intervals, is_paced
+from .services import Service, find_service
 from .state import Machine, Phase
-from .types import CONTROLLER, Assess, DrillError, Reply, Request
+from .types import CONTROLLER, Assess, DrillError, Reply, Request, Settings
 
 HEALED_BY_TIMER = "The auto-heal timer healed the fault while it was being measured."
 #: to find out whether a host reaches the service
@@ -17,6 +29,8 @@ _TRY_STEADY_MS = 300
 _TRY_TIMEOUT_S = 4
 #: seconds to wait for a steady service before a fault
 _BASELINE_TIMEOUT_S = 30
+#: seconds that the probes last longer if the user's playbook rebuilds a node
+_REJOIN_S = 600
 #: These kinds write. Before the drill is confirmed, they only open a connection.
 _WRITING_KINDS = ("redis", "session", "elasticsearch", "elasticsearch_master", "elasticsearch_health")
 
@@ -37,8 +51,60 @@ def list_probes(machine: Machine) -> list[ProbeOptions]:
         parse_run({"run_id": settings.id, "probes": probes})
     except SpecError as error:
         raise DrillError(f"drill_probes: {error}.") from None
-    probes = switch_to_mysql(probes, machine.mysql_probes)
-    return [probe for probe in probes if probe["name"] not in machine.dropped_probes]
+    return _apply_client_test(machine, probes)
+
+
+def _apply_client_test(machine: Machine, probes: Sequence[ProbeOptions]) -> list[ProbeOptions]:
+    """Return the probes that the client can use, each of the kind and at the pace that its service needs."""
+    return [
+        {**probe, "interval_ms": machine.intervals[probe["name"]]} if probe["name"] in machine.intervals else probe
+        for probe in switch_to_mysql(probes, machine.mysql_probes)
+        if probe["name"] not in machine.dropped_probes
+    ]
+
+
+def list_probes_at(machine: Machine, vip: str) -> list[ProbeOptions]:
+    """Return the probes of a drill that asks this VIP. Raises DrillError."""
+    if vip not in machine.cluster.other_profiles:
+        return list_probes(machine)
+    probe = _list_other_probes(machine).get(vip)
+    return _apply_client_test(machine, [probe] if probe else [])
+
+
+def _list_other_probes(machine: Machine) -> dict[str, ProbeOptions]:
+    """Return each other VIP -> the probe for its first port. Their names differ, so that one run can try them all."""
+    probes: dict[str, ProbeOptions] = {}
+    for vip, profile in machine.cluster.other_profiles.items():
+        if isinstance(profile, Profile) and profile.watched is not None:
+            for probe in [entry for entry in profile.probes if entry["kind"] not in ADDRESS_KINDS][:1]:
+                probes[vip] = {**probe, "name": f"{probe['name']}-at-{vip.replace(':', '-')}"}
+    return dict(list(probes.items())[: MAX_PROBES // 2])
+
+
+def find_services(machine: Machine) -> dict[str, Service]:
+    """Return each VIP with its service. Raises DrillError."""
+    settings = machine.settings
+    cluster = machine.cluster
+    if not (cluster.profile and cluster.profile.vip):
+        return {}
+    services = {}
+    for vip in (cluster.profile.vip, *cluster.profile.other_vips):
+        is_first = vip == cluster.profile.vip
+        profile = cluster.profile if is_first else cluster.other_profiles.get(vip)
+        layer = f" -e ha_system={settings.systems[-1]}" if settings.is_stack else ""
+        alone = f"Drill it alone:{layer} -e drill_vip={vip}"
+        probe = _list_other_probes(machine).get(vip)
+        if not isinstance(profile, Profile):
+            services[vip] = Service(vip, obstacle=profile or f"the probes ask another address. {alone}")
+        elif not is_first and profile.holder == machine.client:
+            services[vip] = Service(vip, obstacle=f"its holder is the client. {alone}")
+        elif probe and probe["name"] in machine.dropped_probes:
+            problem = machine.dropped_probes[probe["name"]]
+            services[vip] = Service(vip, obstacle=f"{problem}. Use another client: -e drill_client=HOST")
+        else:
+            facts = cluster.facts[profile.balancer or profile.holder]
+            services[vip] = find_service(profile, facts, list_probes_at(machine, vip), settings.vip_unit * is_first)
+    return services
 
 
 def describe_client(machine: Machine) -> str:
@@ -54,8 +120,9 @@ def list_candidates(machine: Machine) -> list[str]:
     """Return the hosts that are tried as the client, in this order. Raises DrillError."""
     settings = machine.settings
     cluster = machine.cluster
-    probes = _make_read_only(list_probes(machine))
-    if settings.client and (settings.probes or not probes):
+    probes = _list_test_probes(settings, list_probes(machine))
+    has_paced_probe = any(is_paced(settings, probe) for probe in settings.probes)
+    if settings.client and ((settings.probes and not has_paced_probe) or not probes):
         machine.client = settings.client
         return []
     if settings.client:
@@ -107,35 +174,34 @@ def _has_command(machine: Machine) -> bool:
 
 def _list_unasked_by_user(all_probes: Sequence[ProbeOptions], profile: Profile) -> dict[str, str]:
     probes = [probe for probe in all_probes if probe["kind"] != "command"]
-    ports = {_get_port(probe) for probe in probes if probe["kind"] not in ADDRESS_KINDS}
+    ports = {get_port(probe) for probe in probes if probe["kind"] not in ADDRESS_KINDS}
     required = [probe for probe in profile.probes if probe["name"] not in profile.optional_probes]
     wanted = [probe for probe in profile.probes if probe["name"] in profile.service_probes] or (
         [] if ports else required
     )
-    missing = {_get_port(probe) for probe in wanted if probe["kind"] not in ADDRESS_KINDS} - ports
+    missing = {get_port(probe) for probe in wanted if probe["kind"] not in ADDRESS_KINDS} - ports
     # A probe of another port, or of another address, may be for what the drill could not have asked by itself.
-    known = {(probe["target"], _get_port(probe)) for probe in profile.probes}
+    known = {(probe["target"], get_port(probe)) for probe in profile.probes}
     asks_more = any(
-        (probe["target"], _get_port(probe)) not in known for probe in probes if probe["kind"] not in ADDRESS_KINDS
+        (probe["target"], get_port(probe)) not in known for probe in probes if probe["kind"] not in ADDRESS_KINDS
     )
     unasked = {f"port {port}": "drill_probes has no probe for it" for port in sorted(missing)}
     return unasked if asks_more else {**profile.unasked, **unasked}
 
 
-def _get_port(probe: ProbeOptions) -> int:
-    return probe.get("port") or (443 if probe.get("tls") else 80)
-
-
 def request_client_test(machine: Machine, _host: str) -> Request:
-    """Return the request that tests whether a host reaches the service. It writes nothing."""
+    """Return the request that tests whether a host reaches the service, and how long an answer takes."""
+    probes = _list_test_probes(machine.settings, [*list_probes(machine), *_list_other_probes(machine).values()])
+    commands_s = [parse_probe(probe).timeout_us / 10**6 for probe in probes if probe["kind"] == "command"]
+    timeout_s = _TRY_TIMEOUT_S + max(commands_s, default=0)
     return Request(
         probe={
             "state": "tried",
             "run_id": f"{machine.settings.id}-try",
-            "probes": _make_read_only(list_probes(machine)),
-            "max_seconds": 30,
+            "probes": probes,
+            "max_seconds": 26 + timeout_s,
             "steady_ms": _TRY_STEADY_MS,
-            "timeout": _TRY_TIMEOUT_S,
+            "timeout": timeout_s,
         }
     )
 
@@ -143,7 +209,8 @@ def request_client_test(machine: Machine, _host: str) -> Request:
 def handle_client_test(machine: Machine, host: str, reply: Reply) -> None:
     """Make the host the client if it has reached the service. Otherwise record why it is rejected."""
     profile = machine.cluster.profile
-    problems = reply.probe.get("problems", {})
+    of_other_vips = [probe["name"] for probe in _list_other_probes(machine).values()]
+    problems = {name: cause for name, cause in reply.probe.get("problems", {}).items() if name not in of_other_vips}
     optional = profile.optional_probes if profile and not machine.settings.probes else ()
     if reply.error or set(problems) - set(optional) or len(problems) == len(list_probes(machine)):
         machine.rejected_clients["the controller" if host == CONTROLLER else host] = reply.error or _format_problems(
@@ -151,9 +218,16 @@ def handle_client_test(machine: Machine, host: str, reply: Reply) -> None:
         )
         return
     machine.client = host
-    machine.dropped_probes = dict(problems)
+    probes = [*list_probes(machine), *_list_other_probes(machine).values()]
+    machine.intervals = choose_intervals(machine.settings, probes, reply.probe.get("latencies_ms", {}))
+    machine.dropped_probes = dict(reply.probe.get("problems", {}))
     machine.mysql_probes = reply.probe.get("mysql_probes", [])
     machine.pending = []
+    machine.messages += [
+        f"The answers to {name} take long, so it asks only every {interval:g} ms."
+        for name, interval in machine.intervals.items()
+        if interval > COARSE_MS
+    ]
     machine.messages += [f"Probes left out: {_format_problems(problems)}."] if problems else []
 
 
@@ -183,6 +257,8 @@ def request_probes(machine: Machine, host: str) -> Request:
     if missing := _list_missing_files(machine):
         return Request(node={"files": {name: path for name, (node, path) in missing.items() if node == host}})
     files = profile.files if profile and not settings.probes else {}
+    waiting_s = max(settings.timeout_seconds, _compute_timeout_s(machine))
+    rejoin_s = _REJOIN_S if machine.current.planned.rejoins else 0
     texts = {name: machine.client_files.get(name, file.text) for name, file in files.items()}
     return Request(
         reads_clock=host not in machine.clocks,
@@ -191,7 +267,7 @@ def request_probes(machine: Machine, host: str) -> Request:
             "run_id": machine.current.id,
             "probes": [_require_replicas(machine, probe) for probe in machine.probes],
             "files": {**texts, **machine.sessions},
-            "max_seconds": 2 * _BASELINE_TIMEOUT_S + 2 * max(settings.timeout_seconds, _compute_timeout_s(machine)),
+            "max_seconds": 2 * _BASELINE_TIMEOUT_S + 2 * waiting_s + rejoin_s,
             "steady_ms": settings.baseline_ms,
             "timeout": min(settings.timeout_seconds, _BASELINE_TIMEOUT_S) + settings.baseline_ms / 1000,
         },
@@ -251,6 +327,7 @@ def handle_samples(machine: Machine, host: str, reply: Reply) -> None:
     if any(0 < fault.deadline_ns < reply.done_ns for fault in machine.faults):
         measurement.notes.append(HEALED_BY_TIMER)
     if problems := reply.probe.get("problems"):
+        measurement.is_served = False
         measurement.notes.append(f"The service was not steady again. {_format_problems(problems)}.")
 
 
@@ -277,18 +354,23 @@ def _list_missing_files(machine: Machine) -> dict[str, tuple[str, str]]:
     }
 
 
-def _make_read_only(probes: Sequence[ProbeOptions]) -> list[ProbeOptions]:
-    """Return probes that write nothing: writing kinds become TCP probes, and commands are left out."""
-    read_only: list[ProbeOptions] = []
+def _list_test_probes(settings: Settings, probes: Sequence[ProbeOptions]) -> list[ProbeOptions]:
+    """Return the probes for the test of a client. Writing kinds become TCP probes.
+
+    A command may write, too. It runs only to find its pace, and only in a drill that is confirmed.
+    """
+    tested: list[ProbeOptions] = []
     for probe in probes:
         if probe["kind"] in _WRITING_KINDS:
-            port = _get_port(probe)
-            read_only.append(
+            port = get_port(probe)
+            tested.append(
                 {"name": probe["name"], "kind": "tcp", "target": probe["target"], "port": port, "interval_ms": 50}
             )
+        elif is_paced(settings, probe) and (settings.may_break or probe["kind"] != "command"):
+            tested.append({**probe, "interval_ms": TRIAL_INTERVAL_MS})
         elif probe["kind"] != "command":
-            read_only.append(probe)
-    return read_only
+            tested.append(probe)
+    return tested
 
 
 def _format_problems(problems: dict[str, str]) -> str:

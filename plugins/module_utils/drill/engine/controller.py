@@ -11,14 +11,16 @@ from ...catalogue.output import format_findings
 from ..analysis.clock import Clock
 from ..analysis.measures import EVERY_PROBE
 from ..probe.spec import KINDS as PROBE_KINDS
-from ..probe.spec import format_target
-from ..profile import NO_OUTAGE
-from ..report.formatting import format_seconds
+from ..probe.spec import can_see_freeze, format_target
+from ..profile import NO_OUTAGE, Effect
+from ..report.formatting import describe_not_tried, format_seconds
 from ..report.text import format_table
-from .client import describe_client, describe_gaps, list_probes, list_unasked
+from .client import describe_client, describe_gaps, find_services, list_probes, list_probes_at, list_unasked
+from .coverage import find_service_fault, list_not_tried
 from .gates import DESTROYS_DATA
 from .names import find_missing_names
-from .series import format_title, suggest_word
+from .series import add_drills, format_title, suggest_word
+from .services import NO_REQUEST, Service, build_service_drills, explain_failure
 from .state import Machine, Measurement, Phase
 from .steps import PlannedStep, describe_other_systems, find_data_risk, has_local_standby, plan_steps
 from .types import Assess, DrillError, Reply, Request
@@ -34,17 +36,19 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
     probes = list_probes(machine)
     if cluster.profile and cluster.profile.is_one_machine and not (settings.drills or machine.progress):
         machine.queue = [drill for drill in machine.queue if drill["steps"][-1]["fault"] == "service_start"]
-    steps: list[PlannedStep] = []
-    for drill in machine.queue:
-        steps += plan_steps(settings, cluster, drill["steps"], probes, steps[-1].target if steps else "")
-        if steps[-1].rebuild:
-            break
+    machine.services = find_services(machine)
+    if not settings.drills:
+        added = build_service_drills(settings, list(machine.services.values()))
+        machine.queue = add_drills(machine.queue, added, machine.progress)
+    played = _plan_series(machine)
+    steps = [planned for _vip, planned in played]
     profile = cluster.profile
     progress = machine.progress
     subject = " behind ".join(settings.systems) or "Cluster"
     lines = [f"{subject}: {', '.join(settings.nodes)}. {profile.summary if profile else ''}"]
     targets = ", ".join(f"{probe['name']} ({format_target(probe)})" for probe in probes)
     lines.append(f"The client is {describe_client(machine)}. It asks: {targets}.")
+    lines += [_describe_service(service) for service in machine.services.values() if service.unit]
     if progress:
         lines.append(
             f"Game day with seed {progress['seed']}: {len(progress['done'])} of {len(progress['order'])} done."
@@ -52,8 +56,7 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
     rows = [[planned.title, planned.target, _describe_effect(planned)] for planned in steps]
     lines += ["", format_table(["FAULT", "NODE (NOW)", "CLIENTS NOTICE"], rows)]
     lines += ["", profile.warning] if profile and profile.warning else []
-    if steps and steps[-1].rebuild:
-        lines += ["", f"WARNING: The drill ends after '{steps[-1].title}'. {steps[-1].rebuild}"]
+    lines += _describe_rebuild(machine, steps)
     if warnings := describe_other_systems(settings, cluster, steps):
         lines += ["", *warnings]
     if profile and profile.processes:
@@ -64,16 +67,75 @@ def finish_plan(machine: Machine, _assess: Assess) -> Phase:
         ]
     if gaps := describe_gaps(machine):
         lines += ["", *gaps]
+    lines += ["", *describe_not_tried([list_not_tried(machine, played)])]
     machine.messages.append("\n".join(line.rstrip() for line in lines))
     _check_steps(machine, steps)
-    return _begin_step(machine) if settings.may_break else Phase.END
+    return _begin_step(machine) if settings.may_break and machine.queue else Phase.END
+
+
+def _plan_series(machine: Machine) -> list[tuple[str, PlannedStep]]:
+    """Return each step that will be played, with the VIP at which the client asks. Raises DrillError."""
+    played: list[tuple[str, PlannedStep]] = []
+    for drill in machine.queue:
+        vip = drill.get("vip") or next(iter(machine.services), "")
+        cluster = machine.cluster.select_vip(vip)
+        last_target = played[-1][1].target if played else ""
+        steps = plan_steps(machine.settings, cluster, drill["steps"], list_probes_at(machine, vip), last_target)
+        played += [(vip, planned) for planned in steps]
+        if steps[-1].is_last:
+            break
+    return played
+
+
+def _describe_rebuild(machine: Machine, steps: Sequence[PlannedStep]) -> list[str]:
+    loss = next((planned for planned in steps if planned.rebuild), None)
+    if loss is None:
+        return []
+    if not loss.is_last:
+        return ["", f"After '{loss.title}', the drill runs {machine.settings.rejoin_playbook} to rebuild that node."]
+    advice = "Do that yourself, or name a playbook in drill_rejoin_playbook."
+    return ["", f"WARNING: The drill ends after '{loss.title}'. {loss.rebuild} {advice}"]
+
+
+def _describe_service(service: Service) -> str:
+    source = f", which has port {service.port}" if service.port else ""
+    return f"The service at {service.vip} is {service.unit}{source}."
+
+
+def _list_unseen(machine: Machine) -> dict[str, str]:
+    """Return each service whose outage in the present step no probe can see -> why."""
+    if "vip" in machine.queue[0]:
+        return {}
+    planned = machine.current.planned
+    is_frozen = planned.fault == "freeze" and planned.effect is Effect.SERVICE
+    if is_frozen and not any(map(can_see_freeze, machine.probes)):
+        return {planned.options.get("unit") or "the frozen process": NO_REQUEST}
+    return list_unasked(machine)
+
+
+def _describe_doubt(machine: Machine) -> str:
+    """Return why the present step proves nothing if the client notices nothing, or ''."""
+    service = machine.services.get(machine.vip)
+    if not service or service.port or not find_service_fault(service, machine.current.planned):
+        return ""
+    return f"the client has noticed nothing, so {service.unit} may not be what serves it. Set drill_vip_unit"
+
+
+def _explain_failure(machine: Machine) -> str:
+    """Return why the client was not served again after the present step, or ''."""
+    measurement = machine.current
+    if not measurement.inspected:
+        return ""
+    service = machine.services[machine.vip]
+    fault = find_service_fault(service, measurement.planned)
+    return explain_failure(service, fault, measurement.planned.target, measurement.inspected)
 
 
 def request_verdict(machine: Machine, _host: str) -> Request:
     """Judge the samples, and add them to the report."""
     settings = machine.settings
     measurement = machine.current
-    profile = machine.cluster.profile
+    profile = machine.view.profile
     if not measurement.samples or measurement.fault is None:
         return Request()
     about = {**settings.about, **machine.about, "client": describe_client(machine)}
@@ -107,7 +169,10 @@ def request_verdict(machine: Machine, _host: str) -> Request:
             "error": machine.error,
             "expects_outage": measurement.planned.loses_vip_holder and not settings.probes,
             "untested": profile.untested if profile and not settings.probes else {},
-            "unasked": list_unasked(machine),
+            "unasked": _list_unseen(machine),
+            "doubt_without_outage": _describe_doubt(machine),
+            "failure": _explain_failure(machine),
+            "not_tried": list_not_tried(machine, [(machine.vip, measurement.planned)]),
         }
     )
 
@@ -122,6 +187,7 @@ def handle_verdict(machine: Machine, _host: str, reply: Reply) -> None:
             machine.partial_runs.append(_format_run_id(machine))
         machine.step_verdicts.append(reply.report["verdict"])
         machine.messages += [reply.report["result"], *machine.current.notes]
+        machine.causes += filter(None, [_explain_failure(machine)])
 
 
 def finish_verdict(machine: Machine, _assess: Assess) -> Phase:
@@ -135,7 +201,7 @@ def finish_verdict(machine: Machine, _assess: Assess) -> Phase:
     if len(verdicts) < len(machine.steps):
         return _begin_step(machine)
     machine.step_verdicts = []
-    can_go_on = not machine.current.planned.rebuild
+    can_go_on = not machine.current.planned.is_last
     if can_go_on and "inconclusive" in verdicts and "fail" not in verdicts and machine.attempt < machine.settings.tries:
         machine.attempt += 1
         machine.messages.append(
@@ -147,17 +213,20 @@ def finish_verdict(machine: Machine, _assess: Assess) -> Phase:
     if machine.progress:
         machine.progress["done"].append(name)
     machine.attempt = 1
-    machine.queue = machine.queue[1:]
+    # A check that has missed a stopped service would miss a frozen one, too. That would only cost another outage.
+    failed_vip = machine.queue[0].get("vip") if _explain_failure(machine) else None
+    machine.queue = [drill for drill in machine.queue[1:] if drill.get("vip", "") != failed_vip]
     return _begin_step(machine) if machine.queue and can_go_on else Phase.END
 
 
 def find_failure(machine: Machine) -> str:
     """Return why the series has failed, or ''. For a machine that has ended."""
+    causes = "".join(f"{cause}. " for cause in dict.fromkeys(machine.causes))
     if machine.error:
         can_resume = machine.progress and machine.verdicts
         advice = " The same command goes on from here. For a new day, add -e drill_resume_enabled=false."
         cluster = f"{machine.settings.label}: " if machine.settings.label else ""
-        return cluster + machine.error + (advice if can_resume else _describe_steps_left(machine))
+        return cluster + causes + machine.error + (advice if can_resume else _describe_steps_left(machine))
     verdicts = list(machine.verdicts.values())
     counts = {"failed": verdicts.count("fail"), "could not be judged": verdicts.count("inconclusive")}
     if machine.settings.probes:
@@ -168,7 +237,7 @@ def find_failure(machine: Machine) -> str:
     failures = [f"{count} of {len(verdicts)} drills {outcome}" for outcome, count in counts.items() if count]
     if failures and machine.settings.enforce:
         ending = "" if machine.broken_nodes else " All faults have ended."
-        return f"{', and '.join(failures)}. See {machine.report_dir}/report.html.{ending}"
+        return f"{', and '.join(failures)}. {causes}See {machine.report_dir}/report.html.{ending}"
     return ""
 
 
@@ -202,6 +271,7 @@ def _describe_effect(planned: PlannedStep) -> str:
 def _check_steps(machine: Machine, steps: Sequence[PlannedStep]) -> None:
     settings = machine.settings
     known = [*(probe["name"] for probe in list_probes(machine)), *machine.dropped_probes, *PROBE_KINDS, EVERY_PROBE]
+    known += [probe["name"] for vip in machine.services for probe in list_probes_at(machine, vip)]
     missing = [
         f"'{planned.title}': {planned.target} has no {name}."
         for planned in steps
@@ -252,12 +322,14 @@ def _get_process(machine: Machine, node: str) -> Optional[Mapping[str, object]]:
 def _begin_step(machine: Machine) -> Phase:
     """Start the next step. All steps of a drill are planned before its first one, while there is no fault."""
     if not machine.step_verdicts:
-        machine.probes = list_probes(machine)
+        machine.probes = list_probes_at(machine, machine.vip)
         machine.sessions = {}
         machine.cluster_before = machine.cluster
         steps = machine.queue[0]["steps"]
-        machine.steps = plan_steps(machine.settings, machine.cluster, steps, machine.probes, machine.last_target)
+        machine.steps = plan_steps(machine.settings, machine.view, steps, machine.probes, machine.last_target)
         _check_steps(machine, machine.steps)
+        if len(machine.steps) > len(steps):
+            machine.queue[0] = {**machine.queue[0], "steps": [planned.step for planned in machine.steps]}
     planned = machine.steps[len(machine.step_verdicts)]
     machine.measurement_count += 1
     machine.measurement = Measurement(f"{machine.settings.id}-{machine.measurement_count}", planned)

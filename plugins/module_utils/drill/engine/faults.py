@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import os
 import shlex
 
 from ..fault.safety import ACCEPT_QUORUM_LOSS
@@ -11,7 +12,7 @@ from .nodes import find_stopped_unit
 from .series import RETURNS
 from .state import ActiveFault, Machine, Phase
 from .steps import get_unit, has_local_standby
-from .types import Assess, Reply, Request
+from .types import CONTROLLER, Assess, Reply, Request
 
 #: a return -> the fault that it ends
 _ENDS = {"power_on": "power_off", "service_start": "service_stop"}
@@ -77,7 +78,7 @@ def handle_fault(machine: Machine, host: str, reply: Reply) -> None:
         "uncertainty_ns": uncertainty_ns,
         "text": text,
     }
-    if planned.rebuild:
+    if planned.is_last:
         measurement.notes.append(f"The drill ends here, without {planned.target}. {planned.rebuild}")
         if titles := machine.titles_left[1:]:
             measurement.notes.append(f"Not played: {'; '.join(titles)}.")
@@ -92,7 +93,38 @@ def handle_fault(machine: Machine, host: str, reply: Reply) -> None:
 
 
 def finish_fault(machine: Machine, _assess: Assess) -> Phase:
-    """Go on to wait for the nodes. If the fault did not start, go on to remove the probes."""
+    """Go on. If the fault did not start, only remove the probes."""
+    return Phase.COLLECT if machine.error else Phase.REJOIN
+
+
+def list_rejoin_hosts(machine: Machine) -> list[str]:
+    """Return the node that needs a rebuild, and then the controller, which runs the user's playbook."""
+    planned = machine.current.planned
+    return [planned.target, CONTROLLER] if planned.rejoins else []
+
+
+def request_rejoin(machine: Machine, host: str) -> Request:
+    """Wait until the node answers, or run the playbook."""
+    if host != CONTROLLER:
+        return Request(node={}, retry_s=machine.settings.timeout_seconds)
+    return Request(rejoin={"lost_node": machine.current.planned.target})
+
+
+def handle_rejoin(machine: Machine, host: str, reply: Reply) -> None:
+    """Without its rebuild, the node stays out of the cluster."""
+    measurement = machine.current
+    target = measurement.planned.target
+    name = os.path.basename(machine.settings.rejoin_playbook)
+    if reply.error:
+        machine.fail(f"{name} has not rebuilt {target}, which stays out of the cluster: {reply.error}")
+        machine.pending = []
+    elif host == CONTROLLER:
+        measurement.has_rejoined = True
+        measurement.notes.append(f"{name} has rebuilt {target} in {(reply.done_ns - reply.at_ns) / 10**9:.0f} s.")
+
+
+def finish_rejoin(machine: Machine, _assess: Assess) -> Phase:
+    """Go on to wait for the nodes. After an error, only collect the samples."""
     return Phase.COLLECT if machine.error else Phase.SETTLE
 
 

@@ -4,8 +4,8 @@
 
 ::
 
-    CHECK -> CLIENT -> PLAN -> PROBE -> BREAK -> SETTLE -> COLLECT -> HEAL -> CHECK -> JUDGE -> END
-                                 ^-------------------- the next step ---------------------'
+    CHECK -> CLIENT -> PLAN -> PROBE -> BREAK -> REJOIN -> SETTLE -> COLLECT -> INSPECT -> HEAL -> CHECK -> JUDGE -> END
+                                 ^------------------------- the next step -------------------------------------'
 
 In each phase, some hosts get a request, one after the other. An error does not end the loop at once: the probes
 are removed, and the faults are healed.
@@ -18,7 +18,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from . import client, controller, faults, nodes
-from .series import begin_gameday, list_drills
+from .series import begin_gameday, list_drills, order_gameday
 from .state import Machine, Phase
 from .types import CONTROLLER, Assess, DrillError, Reply, Request, Settings
 
@@ -51,10 +51,14 @@ _RULES: Mapping[Phase, _Rule] = {
     Phase.PLAN: _Rule(_list_controller, lambda *_all: Request(), lambda *_all: None, controller.finish_plan),
     Phase.PROBE: _Rule(client.list_probe_hosts, client.request_probes, client.handle_probe_start, client.finish_probes),
     Phase.BREAK: _Rule(faults.list_fault_host, faults.request_fault, faults.handle_fault, faults.finish_fault),
+    Phase.REJOIN: _Rule(faults.list_rejoin_hosts, faults.request_rejoin, faults.handle_rejoin, faults.finish_rejoin),
     Phase.SETTLE: _Rule(
         nodes.list_settling_nodes, nodes.request_settling, nodes.handle_node_reply, nodes.finish_settling
     ),
-    Phase.COLLECT: _Rule(_list_client, client.request_samples, client.handle_samples, _go_to(Phase.HEAL)),
+    Phase.COLLECT: _Rule(_list_client, client.request_samples, client.handle_samples, _go_to(Phase.INSPECT)),
+    Phase.INSPECT: _Rule(
+        nodes.list_inspected_nodes, nodes.request_inspection, nodes.handle_inspection, _go_to(Phase.HEAL)
+    ),
     Phase.HEAL: _Rule(faults.list_healing_hosts, faults.request_healing, faults.handle_healing, _go_to(Phase.CHECK)),
     Phase.JUDGE: _Rule(
         _list_controller, controller.request_verdict, controller.handle_verdict, controller.finish_verdict
@@ -67,8 +71,7 @@ def begin_series(settings: Settings) -> Machine:
     drills = list_drills(settings)
     progress = begin_gameday(settings, drills) if settings.is_gameday else None
     if progress:
-        by_name = {drill["name"]: drill for drill in drills}
-        drills = [by_name[name] for name in progress["order"] if name not in progress["done"]]
+        drills = order_gameday(progress, drills)
     return Machine(settings, drills, progress, pending=list(settings.nodes))
 
 
@@ -99,6 +102,7 @@ def begin_next_cluster(machine: Machine) -> Machine:
         verdicts=machine.verdicts,
         earlier_runs=list(machine.verdicts),
         partial_runs=machine.partial_runs,
+        causes=machine.causes,
     )
 
 

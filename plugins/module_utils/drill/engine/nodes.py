@@ -8,7 +8,9 @@ import shlex
 
 from ..fault.record import IN_FORCE
 from ..fault.state_directory import ROOT_DIRECTORY
-from . import logs, names
+from ..fault.types import FaultOptions
+from . import logs, names, services
+from .coverage import find_service_fault
 from .series import RETURNS
 from .state import Machine, Phase, Round
 from .steps import DrillCluster, get_unit
@@ -99,6 +101,27 @@ def request_settling(machine: Machine, node: str) -> Request:
     )
 
 
+def list_inspected_nodes(machine: Machine) -> list[str]:
+    """Return the nodes that can show why the client is not served again. The fault is still in force."""
+    service = machine.services.get(machine.vip)
+    if machine.current.is_served or not (service and service.unit):
+        return []
+    is_of_service = find_service_fault(service, machine.current.planned)
+    return list(machine.settings.nodes) if is_of_service else list_intact_nodes(machine)
+
+
+def request_inspection(machine: Machine, _node: str) -> Request:
+    """Read the addresses of a node, and the state of the user's service there."""
+    command = f"systemctl is-active -- {shlex.quote(machine.services[machine.vip].unit)}"
+    return Request(node={"commands": {services.UNIT_STATE: command}, "timeout": _FIRST_WAIT_S})
+
+
+def handle_inspection(machine: Machine, node: str, reply: Reply) -> None:
+    """A node that does not answer is left out: the fault has to be healed now."""
+    if not reply.error:
+        machine.current.inspected[node] = reply.node
+
+
 def request_check(machine: Machine, node: str) -> Request:
     """Wait until a node is healthy, and read what the next drill and the report need."""
     settings = machine.settings
@@ -122,7 +145,9 @@ def request_check(machine: Machine, node: str) -> Request:
     queries["boot"] = _BOOT
     queries["faults"] = "" if measurement else _FAULTS
     options = [step.get("options", {}) for drill in machine.queue for step in drill["steps"]]
-    queries[names.OUTPUT] = "" if measurement else names.build_name_check([{"unit": settings.service}, *options])
+    named_units: list[FaultOptions] = [{"unit": settings.service}, {"unit": settings.vip_unit}]
+    queries[names.OUTPUT] = "" if measurement else names.build_name_check([*named_units, *options])
+    queries[services.ACTIVE_UNITS] = "" if measurement else services.LIST_ACTIVE_UNITS
     if measurement and node not in measurement.visited:
         queries["log"] = logs.build_command(machine, node)
         arguments["log_files"] = logs.list_files(machine, node)
@@ -205,7 +230,9 @@ def finish_check(machine: Machine, assess: Assess) -> Phase:
             machine.round = Round(restore=before.restore, has_restored=True)
             return Phase.CHECK
         holders = _find_holders(machine, reading.facts, assessment)
-        machine.cluster = DrillCluster(reading.facts, holders, assessment.profile, assessment.profile_error)
+        machine.cluster = DrillCluster(
+            reading.facts, holders, assessment.profile, assessment.profile_error, assessment.other_profiles
+        )
     if machine.measurement:
         return Phase.JUDGE
     return Phase.END if machine.error or machine.settings.is_last_check else Phase.CLIENT

@@ -10,6 +10,7 @@ import json
 import random
 import re
 from collections.abc import Collection, Iterator, Sequence
+from typing import Optional
 
 from ..analysis.measures import BudgetError, parse_budgets
 from ..fault.kinds import KINDS
@@ -102,6 +103,27 @@ def begin_gameday(settings: Settings, drills: Sequence[Drill]) -> Progress:
     seed = settings.seed or str(random.Random(settings.id).randrange(10**9))  # noqa: S311 - has to repeat; no secret
     order = random.Random(seed).sample([drill["name"] for drill in drills], len(drills))  # noqa: S311 - has to repeat; no secret
     return {"id": settings.id, "seed": seed, "checksum": checksum, "order": order, "done": []}
+
+
+def order_gameday(progress: Progress, drills: Sequence[Drill]) -> list[Drill]:
+    """Return those of the drills that the day has left, in its order."""
+    by_name = {drill["name"]: drill for drill in drills}
+    return [by_name[name] for name in progress["order"] if name in by_name and name not in progress["done"]]
+
+
+def add_drills(queue: Sequence[Drill], added: Sequence[Drill], progress: Optional[Progress]) -> list[Drill]:
+    """Return the standard series with more drills, before the loss of a node. A game day draws their places."""
+    if progress is None:
+        gentle = [drill for drill in queue if drill["steps"][0]["fault"] == "service_stop"]
+        return [*gentle, *added, *queue[len(gentle) :]]
+    known = {*progress["done"], *(drill["name"] for drill in (*queue, *added))}
+    order = [name for name in progress["order"] if name in known]
+    places = random.Random(progress["seed"])  # noqa: S311 - has to repeat; no secret
+    for drill in added:
+        if drill["name"] not in order:
+            order.insert(places.randint(len(progress["done"]), len(order)), drill["name"])
+    progress["order"] = order
+    return order_gameday(progress, [*queue, *added])
 
 
 def _check_step(settings: Settings, step: Step, *, is_first: bool, has_power_switch: bool) -> Iterator[str]:

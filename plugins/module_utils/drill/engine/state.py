@@ -15,6 +15,7 @@ from ..probe.spec import ProbeOptions
 from ..profile import ModuleCall
 from ..report.arguments import FaultTime
 from .series import format_title
+from .services import Service
 from .steps import DrillCluster, PlannedStep
 from .types import CONTROLLER, Drill, NodeFacts, Progress, Settings
 
@@ -27,8 +28,10 @@ class Phase(Enum):
     PLAN = "plan"
     PROBE = "probe"
     BREAK = "break"
+    REJOIN = "rejoin"
     SETTLE = "settle"
     COLLECT = "collect"
+    INSPECT = "inspect"
     HEAL = "heal"
     JUDGE = "judge"
     END = "end"
@@ -57,6 +60,10 @@ class Measurement:
     logs: dict[tuple[str, str], str] = field(default_factory=dict)
     notes: list[str] = field(default_factory=list)
     began_ns: int = 0
+    has_rejoined: bool = False
+    #: whether the client was served steadily again. If not: what the nodes have shown then.
+    is_served: bool = True
+    inspected: dict[str, NodeFacts] = field(default_factory=dict)
     #: see ``Profile.processes``; None once it has its unit
     process: Optional[Mapping[str, object]] = None
     #: the nodes that were asked for their logs, and to start what the fault has left stopped
@@ -97,6 +104,8 @@ class Machine:
     #: the cluster when it last had no fault, and when the present drill began
     cluster: DrillCluster = field(default_factory=lambda: DrillCluster({}, [], None))
     cluster_before: Optional[DrillCluster] = None
+    #: VIP -> its service, as found before the first fault. The first is the VIP of the profile.
+    services: dict[str, Service] = field(default_factory=dict)
     client: str = ""
     #: candidate -> why it is not the client
     rejected_clients: dict[str, str] = field(default_factory=dict)
@@ -104,6 +113,8 @@ class Machine:
     dropped_probes: dict[str, str] = field(default_factory=dict)
     #: see ``ProbeReply``
     mysql_probes: list[str] = field(default_factory=list)
+    #: name of a probe -> its interval in milliseconds, if the usual one is too short for the time of an answer
+    intervals: dict[str, float] = field(default_factory=dict)
     client_files: dict[str, str] = field(default_factory=dict, repr=False)
     #: of the present drill: its probes, its steps, the verdicts of those that are done, and the number of this try
     probes: list[ProbeOptions] = field(default_factory=list)
@@ -122,6 +133,8 @@ class Machine:
     earlier_runs: list[str] = field(default_factory=list)
     #: the runs that are "untested" only for a service without a probe
     partial_runs: list[str] = field(default_factory=list)
+    #: why clients were not served again, for each such drill whose cause is known
+    causes: list[str] = field(default_factory=list)
     #: Why the series ends early. What is broken is healed first.
     error: str = ""
     #: for the screen; the action takes them out
@@ -135,11 +148,23 @@ class Machine:
         return self.measurement
 
     @property
+    def vip(self) -> str:
+        """The VIP at which the client asks in the present drill, or ''."""
+        return (self.queue[0].get("vip") if self.queue else "") or next(iter(self.services), "")
+
+    @property
+    def view(self) -> DrillCluster:
+        """The cluster as the client of the present drill sees it."""
+        return self.cluster.select_vip(self.vip)
+
+    @property
     def broken_nodes(self) -> list[str]:
         """The nodes that have a fault now, or that need a rebuild after it."""
         nodes = {fault.planned.target for fault in self.faults}
-        if self.measurement and self.measurement.fault and self.measurement.planned.rebuild:
-            nodes.add(self.measurement.planned.target)
+        if measurement := self.measurement:
+            planned = measurement.planned
+            if (measurement.fault and planned.rebuild) or (planned.rejoins and not measurement.has_rejoined):
+                nodes.add(planned.target)
         return sorted(nodes)
 
     @property

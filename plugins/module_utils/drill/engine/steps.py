@@ -5,13 +5,14 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from typing import Optional, Union
 
-from ..analysis.measures import BLIND_MS, EVERY_PROBE, Budgets
+from ..analysis.measures import BLIND_MS, COARSE_MS, EVERY_PROBE, Budgets
 from ..fault.types import FaultOptions
 from ..probe.spec import ProbeOptions
 from ..profile import NO_OUTAGE, Bound, Effect, Profile
+from .pace import get_interval_ms
 from .series import RETURNS, format_title
 from .types import DrillError, NodeFacts, Settings, Step
 
@@ -51,6 +52,13 @@ class DrillCluster:
     profile: Optional[Profile]
     #: why there is no profile
     profile_error: str = ""
+    #: see ``Assessment``
+    other_profiles: Mapping[str, Union[Profile, str]] = field(default_factory=dict)
+
+    def select_vip(self, vip: str) -> DrillCluster:
+        """Return the cluster as a client of one VIP sees it."""
+        profile = self.other_profiles.get(vip)
+        return replace(self, holders=[profile.holder], profile=profile) if isinstance(profile, Profile) else self
 
 
 @dataclass(frozen=True)
@@ -80,15 +88,25 @@ class PlannedStep:
     cleanup_command: str = ""
     #: milliseconds that a failover may take by the timers, if the auto-heal timer heals the fault sooner; or 0
     missed_failover_ms: float = 0
-    #: whether the node that has the VIP vanishes, so that a client of that VIP has to notice something
-    loses_vip_holder: bool = False
+    #: whether the target has the VIP when the drill begins
+    hits_vip_holder: bool = False
     #: see ``Profile.rebuilds``; or ''
     rebuild: str = ""
+    #: whether the series ends with this step, because nothing would rebuild its node
+    is_last: bool = False
+    #: whether the user's playbook rebuilds the node when it is back
+    rejoins: bool = False
+    effect: Optional[Effect] = None
 
     @property
     def fault(self) -> str:
         """The kind of fault, or ``heal``."""
         return self.step["fault"]
+
+    @property
+    def loses_vip_holder(self) -> bool:
+        """Whether the node that has the VIP vanishes, so that a client of that VIP has to notice something."""
+        return self.hits_vip_holder and self.fault in ("power_off", "isolate")
 
 
 def plan_steps(
@@ -96,7 +114,9 @@ def plan_steps(
 ) -> list[PlannedStep]:
     """Return the steps of one drill. Raises DrillError if a target or a unit is not known."""
     planned: list[PlannedStep] = []
-    for step, following in zip(steps, [*steps[1:], None]):
+    pending = list(steps)
+    while pending:
+        step = pending.pop(0)
         previous = planned[-1] if planned else None
         target = _choose_target(settings, cluster, step, previous.target if previous else last_target)
         options = _fill_options(settings, cluster, step, target, previous)
@@ -109,7 +129,10 @@ def plan_steps(
         is_unwatched = effect is Effect.SERVICE and not _is_service_monitored(cluster.profile)
         budgets, is_derived = _merge_budgets(settings, cluster, step, probes, bound)
         rebuild = _find_rebuild(cluster.profile, target, effect)
-        is_healed = following is None or bool(rebuild) or step.get("heal", following["fault"] not in RETURNS)
+        is_last = bool(rebuild) and not settings.rejoin_playbook
+        if rebuild and not is_last and not (pending and pending[0]["fault"] in RETURNS):
+            pending.insert(0, {"title": "Return of the lost node", "fault": "heal", "target": "last"})
+        is_healed = is_last if rebuild else not pending or step.get("heal", pending[0]["fault"] not in RETURNS)
         watch_s = _compute_watch_s(cluster.profile, effect, bound)
         seconds = (
             _SPARE_S + (0 if is_healed else _NEXT_STEP_S) + 2 * max(watch_s, bound.outage_ms / 1000 if bound else 0)
@@ -138,13 +161,16 @@ def plan_steps(
                 watch_s=watch_s if is_derived else 0,
                 max_seconds=max_seconds,
                 missed_failover_ms=missed_ms,
-                loses_vip_holder=step["fault"] in ("power_off", "isolate") and _has_vip(cluster.profile, target),
+                hits_vip_holder=_has_vip(cluster.profile, target),
                 restarts_unit=options.get("unit", "") if is_unwatched and step["fault"] == "process_kill" else "",
                 cleanup_command=previous.cleanup_command if previous and step["fault"] in RETURNS else cleanup,
                 rebuild=rebuild,
+                is_last=is_last,
+                rejoins=bool(previous and previous.rebuild),
+                effect=effect,
             )
         )
-        if rebuild:
+        if is_last:
             break
     return planned
 
@@ -162,7 +188,8 @@ def find_data_risk(planned: PlannedStep, cluster: DrillCluster) -> str:
         return cluster.profile.sole_copies[planned.target]
     if cluster.profile and planned.fault in stops:
         return cluster.profile.restart_risk
-    return cluster.profile.data_risk if cluster.profile and planned.fault in _SPLITS else ""
+    is_split = planned.fault in _SPLITS and planned.effect is not Effect.SERVICE
+    return cluster.profile.data_risk if cluster.profile and is_split else ""
 
 
 def describe_other_systems(settings: Settings, cluster: DrillCluster, steps: Sequence[PlannedStep]) -> list[str]:
@@ -260,7 +287,7 @@ def _classify_effect(
 ) -> Optional[Effect]:
     if step["fault"] in RETURNS:
         return Effect.REJOIN if previous and previous.fault in _SPLITS else Effect.RETURN
-    is_own_unit = _is_unit_among(options.get("unit", ""), own_units)
+    is_own_unit = is_unit_among(options.get("unit", ""), own_units)
     if step["fault"] in ("service_stop", "service_restart", "process_kill", "freeze") and not is_own_unit:
         return Effect.SERVICE
     return Effect.SILENCE if options.get("method") == "forced" else _EFFECTS.get(step["fault"])
@@ -277,7 +304,7 @@ def _build_cleanup_command(profile: Optional[Profile], effect: Optional[Effect])
 def _build_start_options(profile: Profile, unit: str) -> FaultOptions:
     """Return the options that let a unit of the cluster start only on the node that has its address."""
     for name, address in profile.managed_units.items():
-        if _is_unit_among(unit, [name]):
+        if is_unit_among(unit, [name]):
             return {"managed": True, "vip": address} if address else {"managed": True}
     return {}
 
@@ -286,7 +313,8 @@ def _has_vip(profile: Optional[Profile], node: str) -> bool:
     return profile is not None and bool(profile.vips) and node == (profile.balancer or profile.holder)
 
 
-def _is_unit_among(unit: str, units: Sequence[str]) -> bool:
+def is_unit_among(unit: str, units: Sequence[str]) -> bool:
+    """Return whether a unit is one of these, with or without ``.service``."""
     return unit.removesuffix(".service") in {other.removesuffix(".service") for other in units}
 
 
@@ -343,7 +371,15 @@ def _merge_budgets(
         )
         if budget is None:
             is_derived |= bound is not None
-            budget = {"outage_ms": bound.outage_ms, "blind_ms": BLIND_MS * settings.budget_factor} if bound else {}
+            budget = _derive_budget(settings, probe, bound) if bound else {}
         budget = budget if isinstance(budget, Mapping) else {"outage_ms": budget}
-        budgets[probe["name"]] = {**limits.get(probe["name"], {}), **budget}
+        of_writes = {"lost_writes": 0} if probe.get("read_command") else {}
+        budgets[probe["name"]] = {**of_writes, **limits.get(probe["name"], {}), **budget}
     return budgets, is_derived
+
+
+def _derive_budget(settings: Settings, probe: ProbeOptions, bound: Bound) -> dict[str, float]:
+    """A bound allows for the usual pace of a probe. One that asks seldom may see an outage one interval longer."""
+    interval_ms = get_interval_ms(probe)
+    outage_ms = bound.outage_ms + (interval_ms if interval_ms > COARSE_MS else 0)
+    return {"outage_ms": outage_ms, "blind_ms": BLIND_MS * settings.budget_factor}

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Optional, TypedDict
+from typing import Optional, TypedDict, Union
 
 from ...catalogue.acceptance import Acceptance
 from ..analysis.clock import Clock
@@ -44,7 +44,12 @@ Step = TypedDict(
 )
 
 
-class Drill(TypedDict):
+class _OfService(TypedDict, total=False):
+    #: for a drill of the user's service: the VIP at which the client asks
+    vip: str
+
+
+class Drill(_OfService):
     """Steps that belong together, such as a power loss and the return of that node."""
 
     name: str
@@ -108,6 +113,7 @@ class Settings:
     client: str = ""
     vip: str = ""
     service: str = ""
+    vip_unit: str = ""
     probes: Sequence[ProbeOptions] = ()
     #: empty for the standard series
     drills: Sequence[Drill] = ()
@@ -116,6 +122,8 @@ class Settings:
     commands: Mapping[str, Commands] = field(default_factory=dict)
     power_host: str = CONTROLLER
     power_environment: Mapping[str, str] = field(default_factory=dict, repr=False)
+    #: with its full path, or ''
+    rejoin_playbook: str = ""
     quorum: Optional[int] = None
     accept_quorum_loss: str = ""
     baseline_ms: float = 2000
@@ -170,11 +178,21 @@ class Output(TypedDict):
     text: str
 
 
+class Socket(TypedDict):
+    """A TCP socket that waits for clients."""
+
+    address: str
+    port: int
+    #: without ``.service``
+    units: list[str]
+
+
 class NodeFacts(TypedDict, total=False):
     """The result of the module drill_node, which documents the keys."""
 
     addresses: list[str]
     ports: list[int]
+    sockets: list[Socket]
     systems: list[str]
     host_name: str
     has_started: bool
@@ -208,6 +226,8 @@ class Request:
     restore: Optional[ModuleCall] = None
     node: Optional[NodeArguments] = None
     state: Optional[StateRequest] = None
+    #: run ``Settings.rejoin_playbook`` with these variables
+    rejoin: Optional[Mapping[str, str]] = None
     probe: Optional[ProbeArguments] = None
     fault: Optional[FaultArguments] = None
     report: Optional[ReportArguments] = None
@@ -244,6 +264,8 @@ class Assessment:
     profile: Optional[Profile] = None
     #: why there is no profile
     profile_error: str = ""
+    #: each of ``profile.other_vips`` -> its profile, or why it has none
+    other_profiles: Mapping[str, Union[Profile, str]] = field(default_factory=dict)
 
 
 #: The system's judgement of its states and of the facts of the nodes, both by node.

@@ -48,6 +48,8 @@ class ProbeReply(TypedDict, total=False):
     changed: bool
     #: name of a probe -> why it is not steady
     problems: dict[str, str]
+    #: name of a probe -> the milliseconds of its fastest good answer
+    latencies_ms: dict[str, float]
     #: the samples file, compressed with gzip, in base64
     samples: str
     #: file -> cookies. As ``files`` of another run, they continue the sessions.
@@ -76,7 +78,8 @@ def start_probes(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
     )
     if problems:
         remove_probes(run, arguments)
-    return {"changed": not problems, "problems": problems}
+    latencies = {streak.probe["name"]: streak.fastest_us / 1000 for streak in follower.streaks if streak.fastest_us}
+    return {"changed": not problems, "problems": problems, "latencies_ms": latencies}
 
 
 def try_probes(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
@@ -85,9 +88,9 @@ def try_probes(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:
     with ThreadPoolExecutor(MAX_PROBES) as pool:
         answers = pool.map(lambda probe: is_mysql_at(probe["target"], probe["port"]), bare)
     names = [probe["name"] for probe, is_mysql in zip(bare, answers) if is_mysql]
-    problems = start_probes(run, {**arguments, "probes": switch_to_mysql(arguments["probes"], names)})["problems"]
+    reply = start_probes(run, {**arguments, "probes": switch_to_mysql(arguments["probes"], names)})
     remove_probes(run, arguments)
-    return {"changed": False, "problems": problems, "mysql_probes": names}
+    return {**reply, "changed": False, "mysql_probes": names}
 
 
 def collect_samples(run: RunDirectory, arguments: ProbeArguments) -> ProbeReply:

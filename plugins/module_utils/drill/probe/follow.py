@@ -34,6 +34,8 @@ class Streak:
     probe: ProbeOptions
     good_us: int = -1
     last_lost: Optional[Sample] = None
+    #: the shortest time that a good answer has taken
+    fastest_us: Optional[int] = None
     #: how many attempts the client has really made, and the highest number among those that have ended
     attempts: int = 0
     newest: int = -1
@@ -67,6 +69,7 @@ class Streak:
         self.attempts += not is_blind(sample)
         if sample.outcome is Outcome.OK:
             self.good_us = max(self.good_us, sample.sent_us)
+            self.fastest_us = min(sample.latency_us, self.fastest_us or sample.latency_us)
         elif is_lost(sample) and sample.sent_us >= self.lost_us:
             self.last_lost = sample
 

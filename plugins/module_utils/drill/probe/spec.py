@@ -234,10 +234,20 @@ class RunSpec:
         }
 
 
+def get_port(probe: ProbeOptions) -> int:
+    """Return the port that a probe asks, or 0."""
+    default_port = (443 if probe.get("tls") else 80) if probe["kind"] in ("http", "session") else 0
+    return int(probe.get("port") or default_port)
+
+
+def can_see_freeze(probe: ProbeOptions) -> bool:
+    """Return whether a probe waits for the service itself. The kernel alone answers a ping, and takes a connection."""
+    return probe["kind"] not in (*ADDRESS_KINDS, "tcp") or bool(probe.get("expect_banner"))
+
+
 def format_target(probe: ProbeOptions) -> str:
     """Return where a probe asks: an address, with the port if it has one."""
-    default_port = (443 if probe.get("tls") else 80) if probe["kind"] in ("http", "session") else 0
-    port = probe.get("port") or default_port
+    port = get_port(probe)
     target = probe.get("target") or probe["name"]
     return str(Address(target, port)) if port else target
 

@@ -15,7 +15,7 @@ from ..analysis.events import FORMATS, Event, extract_events
 from ..analysis.measures import Budgets, parse_budgets
 from ..probe.samples import read_recording_file
 from .build import Fault, RunInput, build_run
-from .types import Run
+from .types import NotTried, Run
 
 
 class FaultTime(TypedDict):
@@ -57,8 +57,12 @@ class ReportArguments(TypedDict, total=False):
     error: str
     #: see ``RunInput``
     expects_outage: bool
+    doubt_without_outage: str
     untested: Mapping[str, Mapping[str, str]]
     unasked: Mapping[str, str]
+    #: see ``Run``
+    failure: str
+    not_tried: NotTried
 
 
 class _Partial(TypedDict, total=False):
@@ -96,8 +100,11 @@ def read_run(arguments: ReportArguments) -> Run:
             notes=arguments.get("notes", []),
             error=arguments.get("error", ""),
             expects_outage=arguments.get("expects_outage", False),
+            doubt_without_outage=arguments.get("doubt_without_outage", ""),
             untested=arguments.get("untested", {}),
             unasked=arguments.get("unasked", {}),
+            failure=arguments.get("failure", ""),
+            not_tried=arguments.get("not_tried"),
         )
     )
 

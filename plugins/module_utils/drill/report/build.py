@@ -23,7 +23,7 @@ from ..probe.samples import Recording
 from ..probe.spec import ProbeOptions
 from .scale import compute_focus_window
 from .schema import SCHEMA, SCHEMA_VERSION
-from .types import EventResult, ProbeResult, Report, Run, Span
+from .types import EventResult, NotTried, ProbeResult, Report, Run, Span
 
 BINS = 300
 MAX_LISTED_NUMBERS = 12
@@ -63,9 +63,14 @@ class RunInput:
     error: str = ""
     #: whether the fault has taken away the only node that can answer the probes
     expects_outage: bool = False
+    #: why the drill proves nothing if the client notices nothing, or ''
+    doubt_without_outage: str = ""
     #: see ``Profile``
     untested: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     unasked: Mapping[str, str] = field(default_factory=dict)
+    #: see ``Run``
+    failure: str = ""
+    not_tried: Optional[NotTried] = None
 
 
 def create_report(title: str, now_ns: int, about: Optional[Mapping[str, str]] = None) -> Report:
@@ -127,8 +132,11 @@ def build_run(drill: RunInput) -> Run:
     rows += [judge_unasked(name, reason) for name, reason in drill.unasked.items()]
     if drill.error:
         rows.append(Row("cluster", HEALTH.name, None, None, Result.FAIL, drill.error.rstrip(".")))
-    if drill.expects_outage and all(_has_noticed_nothing(probe["measures"]) for probe in probes):
+    has_noticed_nothing = all(_has_noticed_nothing(probe["measures"]) for probe in probes)
+    if drill.expects_outage and has_noticed_nothing:
         rows.append(Row("client", HEALTH.name, None, None, Result.FAIL, _WRONG_SERVER))
+    if drill.doubt_without_outage and has_noticed_nothing:
+        rows.append(Row("client", HEALTH.name, None, None, Result.INCONCLUSIVE, drill.doubt_without_outage))
     footer = recording.footer or {}
     run: Run = {
         "id": drill.run_id,
@@ -163,6 +171,10 @@ def build_run(drill: RunInput) -> Run:
         "notes": notes,
         "cause": drill.cause,
     }
+    if drill.failure and run["verdict"] == "fail":
+        run["failure"] = drill.failure
+    if drill.not_tried:
+        run["not_tried"] = drill.not_tried
     run["events"] = _list_events(drill, run["span"])
     window = compute_focus_window(run)
     for probe, samples in zip(probes, shifted_samples):

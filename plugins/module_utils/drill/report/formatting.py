@@ -5,12 +5,12 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Optional
 
 from ..analysis.measures import MEASURES
 from ..probe.spec import ADDRESS_KINDS, CLOSED_PORT
-from .types import EventResult, ProbeResult, Report, Run
+from .types import EventResult, NotTried, ProbeResult, Report, Run
 
 VERDICT_LABELS: Mapping[str, str] = {
     "pass": "within budget",
@@ -102,6 +102,9 @@ def _explain_longest_outage(run: Run) -> str:
     outage_us = find_longest_outage_us(run)
     if not outage_us:
         return "no outage"
+    if "failure" in run or not all(outage["recovered"] for probe in run["probes"] for outage in probe["outages"]):
+        cause = run.get("failure", "The events in the report may show why")
+        return f"{format_seconds(outage_us / 1000)}, and the cluster has not ended the outage. {cause}"
     is_breached = any(row["measure"] == "outage_us" and row["result"] == "fail" for row in run["verdicts"])
     if is_breached and run.get("cause"):
         advice = "The events in the report show what took the time"
@@ -140,6 +143,27 @@ def _summarize_runs(report: Report) -> str:
     if report["verdict"] == "pass":
         return f"{count}, {'all' if len(runs) != 1 else 'it stayed'} within budget"
     return f"{count}, measured without budgets"
+
+
+def list_not_tried(report: Report) -> list[str]:
+    """Return sentences about what no drill of a report has tried."""
+    return describe_not_tried([run["not_tried"] for run in report["runs"] if "not_tried" in run])
+
+
+def describe_not_tried(drills: Sequence[NotTried]) -> list[str]:
+    """Return sentences about what all these drills of a cluster have left out. The newest reason counts."""
+    checks: list[str] = []
+    clusters_by_faults: dict[str, list[str]] = {}
+    for cluster, newest in {drill["cluster"]: drill for drill in drills}.items():
+        own = [drill for drill in drills if drill["cluster"] == cluster]
+        checks += [text for key, text in newest["checks"].items() if all(key in drill["checks"] for drill in own)]
+        faults = [fault for fault in newest["faults"] if all(fault in drill["faults"] for drill in own)]
+        clusters_by_faults.setdefault(", ".join(faults), []).append(cluster)
+    sentences = list(dict.fromkeys(checks))
+    for names, clusters in clusters_by_faults.items():
+        place = f" with {'; '.join(clusters)}" if len(clusters_by_faults) > 1 else ""
+        sentences += [f"Faults that were not tried{place}: {names}."] if names else []
+    return sentences
 
 
 def sort_runs(report: Report) -> list[Run]:

@@ -9,7 +9,7 @@ from xml.sax.saxutils import escape, quoteattr
 
 from ..analysis.measures import HEALTH
 from ..analysis.verdict import Verdict
-from .formatting import format_measure, format_time
+from .formatting import format_measure, format_time, list_not_tried
 from .types import Report, Run, StepResult
 
 
@@ -26,7 +26,8 @@ def _render_case(run: Run, row: Verdict) -> str:
     name = row["measure"].rsplit("_us", 1)[0].replace("_", " ")
     head = f"    <testcase classname={_quote(run['title'])} name={_quote(row['probe'] + ' ' + name)}"
     figures = f"{format_measure(row['measure'], row['value'])}, budget {format_measure(row['measure'], row['budget'])}"
-    text = escape(_strip_control_characters(f"{row['reason']}\n{figures}"))
+    lines = [row["reason"], figures, run.get("failure", "") if row["result"] == "fail" else ""]
+    text = escape(_strip_control_characters("\n".join(filter(None, lines))))
     if row["result"] == "fail":
         kind = "budget" if row["measure"] != HEALTH.name else "health"
         return (
@@ -68,9 +69,20 @@ def _render_steps(steps: Sequence[StepResult]) -> str:
     return "\n".join([*lines, "  </testsuite>"])
 
 
+def _render_not_tried(sentences: Sequence[str]) -> str:
+    lines = [
+        f'  <testsuite name="Not tried" tests="{len(sentences)}" failures="0" errors="0" skipped="{len(sentences)}">'
+    ]
+    for sentence in sentences:
+        head = f'<testcase classname="Not tried" name={_quote(sentence.partition(": ")[0])}>'
+        lines.append(f"    {head}<skipped message={_quote(sentence)}/></testcase>")
+    return "\n".join([*lines, "  </testsuite>"])
+
+
 def render_junit(report: Report) -> str:
     """Return the report as JUnit XML, with a final newline."""
     steps = [_render_steps(report["steps"])] if "steps" in report else []
-    suites = "\n".join([*steps, *map(_render_suite, report["runs"])])
+    not_tried = [_render_not_tried(sentences)] if (sentences := list_not_tried(report)) else []
+    suites = "\n".join([*steps, *map(_render_suite, report["runs"]), *not_tried])
     name = _quote(report["title"])
     return f'<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name={name}>\n{suites}\n</testsuites>\n'

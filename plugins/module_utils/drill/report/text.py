@@ -14,6 +14,7 @@ from .formatting import (
     format_measure,
     format_probe_name,
     format_verdict,
+    list_not_tried,
     sort_runs,
 )
 from .types import Report, Run
@@ -69,11 +70,15 @@ def _list_fault_lines(report: Report) -> list[str]:
     parts = [format_table(["FAULT", "PROBE", "VALUE", "BUDGET", "VERDICT"], rows, right=(2, 3))]
     reasons = []
     for run in sort_runs(report):
-        lines = [explain_outage(run)] if run.get("cause") and find_longest_outage_us(run) else []
+        lines = (
+            [explain_outage(run)] if (run.get("cause") or run.get("failure")) and find_longest_outage_us(run) else []
+        )
         reasons += [f"  {run['title']}: {line}" for line in [*lines, *_list_breaches(run)]]
     reasons += dict.fromkeys(f"  {line}" for run in report["runs"] for line in _list_untested(run))
     if reasons:
         parts += ["", "Why:", *map(wrap_text, reasons)]
+    if not_tried := list_not_tried(report):
+        parts += ["", "Not tried:", *(wrap_text(f"  {sentence}") for sentence in not_tried)]
     return parts
 
 

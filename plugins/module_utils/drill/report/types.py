@@ -106,7 +106,21 @@ class Span(TypedDict):
     end_us: int
 
 
+class NotTried(TypedDict):
+    """What one drill has not tried of its cluster. The series has not tried what all its drills list."""
+
+    #: the system and the nodes
+    cluster: str
+    #: a VIP and a fault of its service -> a sentence that says why, and what to do
+    checks: dict[str, str]
+    #: usual faults of a node, such as ``a reboot``
+    faults: list[str]
+
+
 class _NewerRunKeys(TypedDict, total=False):
+    not_tried: NotTried
+    #: why clients were not served again, and what to repair
+    failure: str
     #: the timers that explain the outage, such as ``heartbeat_deadtime is 5 s``
     cause: str
 

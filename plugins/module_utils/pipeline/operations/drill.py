@@ -24,6 +24,8 @@ _HTTPS_PORTS = (443, 8443)
 _SSH_PORT = 22
 #: for each service whose ports the user has not named
 _MOST_PORTS = 3
+#: for a service that is not known. PostgreSQL and many others start a process for each connection.
+_CONNECTION_INTERVAL_MS = 100
 _ADVICE = "Name its TCP port in ha_client_ports, or ask it by a command in drill_probes"
 #: A page that is forbidden or missing is an answer of the service, too.
 ANY_ANSWER = list(range(200, 500))
@@ -61,6 +63,7 @@ class VipService:
     #: see ``Profile``
     service_probes: Sequence[str]
     unasked: Mapping[str, str]
+    other_vips: Sequence[str]
 
     @property
     def summary(self) -> str:
@@ -80,11 +83,16 @@ def choose_vip(offers: Mapping[str, Sequence[Offer]], query: DrillQuery[Any]) ->
         for holder, held in offers.items()
         for offer in held
         for address in offer["addresses"]
-        if query.vip in ("", address) and not address.startswith("fe80:")
+        if not address.startswith("fe80:")
     ]
-    if not candidates:
+    candidates.sort(key=lambda entry: (not entry[1]["listeners"], ":" in entry[2], entry[2]))
+    chosen = [entry for entry in candidates if query.vip in ("", entry[2])]
+    if not chosen:
         raise ValidationError(f"No node has drill_vip {query.vip}" if query.vip else "The cluster has no VIP")
-    holder, offer, address = min(candidates, key=lambda entry: (not entry[1]["listeners"], ":" in entry[2], entry[2]))
+    holder, offer, address = chosen[0]
+    first_addresses = {offer.get("group", offer["name"]): address}
+    for _holder, candidate, vip in candidates:
+        first_addresses.setdefault(candidate.get("group", candidate["name"]), vip)
     ports, is_guessed = _list_ports(holder, offer, address, query)
     probes: list[ProbeOptions] = [{"name": "ping", "kind": "icmp", "target": address, "interval_ms": 10}]
     declared = {entry["port"]: entry for entry in query.client_ports or () if entry["address"] in ("", address)}
@@ -107,7 +115,9 @@ def choose_vip(offers: Mapping[str, Sequence[Offer]], query: DrillQuery[Any]) ->
         opened = [{entry["port"] for entry in sockets}.intersection(ports) for sockets in offer["listeners"].values()]
         main_ports = [_sort_ports(of_service)[0] for of_service in opened if of_service]
     service_probes = [probe["name"] for probe in probes if probe.get("port") in main_ports]
-    return VipService(holder, offer, address, probes, optional, service_probes, unasked)
+    return VipService(
+        holder, offer, address, probes, optional, service_probes, unasked, list(first_addresses.values())[1:]
+    )
 
 
 def _list_unasked_services(
@@ -185,7 +195,8 @@ def _guess_web_ports(holder: str, offer: Offer, query: DrillQuery[Any]) -> set[i
 
 
 def _build_probe(address: str, port: int, page: str, is_first: bool) -> ProbeOptions:
-    probe: ProbeOptions = {"name": f"port-{port}", "kind": "tcp", "target": address, "port": port, "interval_ms": 20}
+    probe: ProbeOptions = {"name": f"port-{port}", "kind": "tcp", "target": address, "port": port}
+    probe["interval_ms"] = 20 if page or port in (*_HTTP_PORTS, *_HTTPS_PORTS) else _CONNECTION_INTERVAL_MS
     url = urlsplit(page)
     if page:
         probe.update({"host": url.netloc, "path": get_path(page)})

@@ -113,3 +113,11 @@ def test_the_combined_result_is_the_worst(results: list[Result]) -> None:
         assert combined is Result.UNTESTED
     else:
         assert (combined is Result.PASS) == (Result.PASS in results)
+
+
+@pytest.mark.parametrize(
+    ("outage_ms", "budget", "result"),
+    [(0, 200, "inconclusive"), (1200, 1000, "inconclusive"), (0, 800, "pass"), (1800, 1000, "fail"), (0, 0, "pass")],
+)
+def test_a_probe_that_asks_seldom_cannot_judge_near_the_budget(outage_ms: int, budget: int, result: str) -> None:
+    assert outage_row(make_evidence(1000 * outage_ms, interval_us=600_000), budget).result.value == result

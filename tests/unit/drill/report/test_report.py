@@ -389,3 +389,29 @@ def test_the_page_has_all_events(make_run: Make, make_report: Make) -> None:
 def test_the_text_fits_a_terminal(make_run: Make, make_report: Make) -> None:
     report = make_report(make_run(title="A long title " * 6, error="The cluster is not healthy. " * 12))
     assert max(map(len, render_text(report).splitlines())) <= 120
+
+
+def test_each_format_lists_what_no_drill_of_a_cluster_has_tried(make_run: Make, make_report: Make) -> None:
+    def make(run_id: str, cluster: str, checks: dict[str, str], *faults: str) -> dict[str, Any]:
+        return make_run(run_id, not_tried={"cluster": cluster, "checks": checks, "faults": list(faults)})
+
+    report = make_report(
+        make("1", "web", {"stop": "Tried later.", "freeze": "An old reason."}, "a reboot", "a full disk"),
+        make("2", "web", {"freeze": "Not frozen."}, "a full disk", "a power loss"),
+        make("3", "db", {}, "a reboot"),
+    )
+    check_report(json.loads(json.dumps(report)))
+    for extension in ("html", "md", "txt", "xml"):
+        text = RENDERINGS[extension](report)
+        assert all(words in text for words in ("Not frozen.", "with web: a full disk.", "with db: a reboot."))
+        assert not any(words in text for words in ("Tried later", "An old reason", "a power loss"))
+
+
+def test_an_outage_without_an_end_is_explained_by_its_cause_and_not_by_timers(make_run: Make) -> None:
+    line = render_result(make_run(gap_us=9_000_000, cause="deadtime is 5 s", failure="Repair the check"))
+    assert ("Repair the check" in line, "deadtime" in line) == (True, False)
+
+
+@pytest.mark.parametrize(("gap_us", "verdict"), [(0, "inconclusive"), (100_000, "pass")])
+def test_a_fault_that_no_client_notices_may_prove_nothing(make_run: Make, gap_us: int, verdict: str) -> None:
+    assert make_run(gap_us=gap_us, doubt_without_outage="another unit")["verdict"] == verdict

@@ -87,6 +87,9 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         unasked=service.unasked,
         bounds={service.holder: bounds},
         vips=[address for group in groups for address in list_addresses(group)],
+        vip=service.address,
+        other_vips=service.other_vips,
+        watched=names if Effect.SERVICE in bounds else None,
         managed_units={
             entry["name"]: next(iter(list_addresses(group)), "")
             for group in groups

@@ -170,6 +170,17 @@ def list_checked_ports(document: Document, instance: str) -> list[int]:
     return ports
 
 
+def list_checked_units(document: Document, instance: str) -> list[str]:
+    """Return those arguments of the checks that are surely units. Any other word may be a secret."""
+    units = []
+    for call in list_tracked_calls(document, instance):
+        units += [word for word in call.command if re.fullmatch(r"[\w@.-]+\.service", word)]
+        units += re.findall(
+            r"\bsystemctl (?:-\S+ )*(?:is-active|status) (?:-\S+ )*(\w[\w@.-]*)", " ".join(call.command)
+        )
+    return list(dict.fromkeys(units))
+
+
 def list_checked_names(document: Document, instance: str) -> list[str]:
     """Return the arguments of the checks that decide about an instance, or their programs if they have none.
 

@@ -29,7 +29,9 @@ from ..config.checks import (
     has_arp_check,
     list_checked_names,
     list_checked_ports,
+    list_checked_units,
     list_pages,
+    list_sections,
 )
 from ..config.header import Header, parse_header
 from ..config.options import read_options
@@ -249,7 +251,9 @@ def _describe_offer(document: Document, name: str, addresses: Sequence[str], soc
     # systemd has the sockets of many services.
     programs = [owners[0] for owners in checked if owners and owners in at_vips and "systemd" not in owners]
     services = [*list_checked_names(document, name), *programs]
-    return build_offer(name, addresses, services, sockets, list_pages(document, name))
+    group = next((section.value for section in reversed(list_sections(document, name))), name)
+    offer = build_offer(name, addresses, services, sockets, list_pages(document, name))
+    return {**offer, "checked_units": list_checked_units(document, name), "group": group}
 
 
 def _name_unit(word: str) -> str:

@@ -11,6 +11,9 @@ from ..config.calls import RUNNER
 from ..config.timing import compute_bounds
 from ..types import Delays, State
 
+#: A track_process has no interval: the kernel tells keepalived when the process ends.
+_PROCESS_CHECK_S = 1
+
 
 def describe_drill(query: DrillQuery[State]) -> Profile:
     """Return the profile of one VRRP instance. Raises ValidationError."""
@@ -28,7 +31,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     successor = instances[(backups or [service.holder])[0]]
     advert_s = successor["advert_interval"]
     delays = state["delays"].get(name, Delays(check=0, firewall=0, cloud=0, cloud_repeat=0))
-    check_s = delays["check"]
+    check_s = delays["check"] or (_PROCESS_CHECK_S if service.offer["has_services"] else 0)
     limits = compute_bounds(advert_s, successor["version"], successor["effective_priority"], check_s, REACTION_MS)
     skew = f"a backup with priority {successor['effective_priority']} waits {limits['clean_stop'] - REACTION_MS:.0f} ms"
     advert = format_timer("advert_interval", advert_s * 1000)
@@ -68,6 +71,9 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         unasked=service.unasked,
         bounds={service.holder: bounds},
         vips=[address for node_state in query.states.values() for address in node_state["vips"]],
+        vip=service.address,
+        other_vips=service.other_vips,
+        watched=[*service.offer.get("checked_units", ()), *service.offer["listeners"]] if check_s else None,
         bystanders=[node for node in query.states if node not in instances],
     )
 

@@ -60,7 +60,8 @@ def list_offers(cib: Element, active_vips: Collection[str], sockets: Sequence[Li
         ]
         checks = [primitive.parameters for primitive in primitives if primitive.agent == CHECK_AGENT]
         pages = [check["url"] for check in checks if "url" in check and check.get("group") in partners]
-        offers.append(build_offer(vip.name, [vip.address], services, sockets, pages))
+        group = next((name for name in vip.containers if name != vip.name), vip.name)
+        offers.append({**build_offer(vip.name, [vip.address], services, sockets, pages), "group": group})
     return offers
 
 

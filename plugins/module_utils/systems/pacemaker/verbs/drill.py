@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-from ....drill.probe.spec import ProbeOptions
 from ....drill.profile import NO_OUTAGE, Bound, Effect, Profile
 from ....pipeline.operations.drill import FENCE_WARNING, FENCING_MS, DrillQuery, choose_vip, format_timer
 from ..config.corosync.timers import compute_consensus_timeout, compute_token_timeout, select_totem
@@ -30,6 +29,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     timers = state["cib"]["timers_ms"]
     containers = set(state["local"][service.offer["name"]]["containers"])
     members = [local for local in state["local"].values() if containers & set(local["containers"])]
+    units = [local["unit"] for local in members if local["unit"]]
     start_ms = sum(_UNIT_MS if local["unit"] else _ACTION_MS for local in members)
     start_ms += _UNIT_MS if len(members) == 1 and service.offer["has_services"] else 0
     promoted = list_promoted(state, get_own_name(state))
@@ -61,7 +61,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         units={node: entry["layout"]["services"]["pacemaker"] for node, entry in query.states.items()},
         other_units=[state["layout"]["services"]["corosync"]],
         journals=["--unit=sbd.service", "--unit=corosync-qdevice.service"],
-        probes=[_slow_down(probe) if databases else probe for probe in service.probes],
+        probes=service.probes,
         optional_probes=service.optional_probes,
         service_probes=service.service_probes,
         unasked=service.unasked,
@@ -78,6 +78,9 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
             }
         },
         vips=state["cib"]["addresses"],
+        vip=service.address,
+        other_vips=service.other_vips,
+        watched=[*units, *service.offer["listeners"]] if service.offer["has_services"] else None,
         bystanders=bystanders,
         managed_units={
             local["unit"]: _find_address(state, local) for local in state["local"].values() if local["unit"]
@@ -90,11 +93,6 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
     )
 
 
-def _slow_down(probe: ProbeOptions) -> ProbeOptions:
-    """PostgreSQL starts a process for each connection."""
-    return {**probe, "interval_ms": 100} if probe["kind"] == "tcp" else probe
-
-
 def _describe_rebuilds(state: State) -> dict[Effect, str]:
     """Return the faults after which a primary on this node must not rejoin by itself."""
     names = [name for name in list_replicated(state) if name in list_promoted(state, get_own_name(state))]
@@ -104,7 +102,7 @@ def _describe_rebuilds(state: State) -> dict[Effect, str]:
         effects += [Effect.STOP, Effect.REBOOT]
     advice = (
         f"Once another node is promoted, {', '.join(names)} needs a rebuild on the former primary, which cannot take "
-        "over until then. You have to do that yourself: see docs/examples/postgresql.md."
+        "over until then. See docs/examples/postgresql.md."
     )
     return dict.fromkeys(effects, advice)
 
