@@ -31,7 +31,7 @@ ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix workload-,haproxy postgresql mariadb large_redis java_apps lvs web_stack) \
 	$(addprefix workload-,busy_tomcat cut_tomcat mod_jk_recipes elasticsearch_clients) \
 	$(foreach kind,el9 ubuntu,$(addprefix $(kind)-,pacemaker redis_cluster tomcat)) workflow-steps \
-	$(addprefix upgrade-,guide $(SYSTEMS)) rehearsal-web_stack \
+	$(addprefix upgrade-,guide $(SYSTEMS)) $(addprefix rehearsal-,web_stack haproxy postgresql mariadb large_redis java_apps) \
 	$(addprefix cloud-,heartbeat keepalived pacemaker) $(addprefix slow-,unit simulation soak fuzz)
 ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
 
@@ -41,7 +41,7 @@ BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-plays short-fuzz slow-
 # Beside another cluster, a long list also takes nearly twice as long.
 ALONE := long-% other-debian-% upgrade-% \
 	$(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux sbd \
-	rehearsal-readme rehearsal-web_stack \
+	$(addprefix rehearsal-,readme web_stack large_redis java_apps) \
 	$(foreach kind,core oldest newest example rehearsal alone verbs estates machines matrix harm monitoring el9 ubuntu,$(kind)-redis_% $(kind)-elasticsearch)
 
 # One stage, with its output in a file, its progress on the screen, and its result in the log.
@@ -96,7 +96,7 @@ verbs-%: lab ## The same with each verb and a patch night, while a client watche
 alone-%: lab ## The play in the README of a system's role, which has that role alone
 	@$(LAB_PYTEST) 'tests/rehearsal/test_examples.py::test_the_play_of_a_role_runs_twice[$*]'
 
-rehearsal-%: lab ## A rehearsal of the first example of a system's page, of the readme, or of web_stack
+rehearsal-%: lab ## A rehearsal of the first example of a system's page, of the readme, or of a page in docs/examples
 	@$(LAB_PYTEST) tests/rehearsal/test_examples.py -k 'passes and $*'
 
 rehearsals: lab ## Rehearsals with mistakes, and with a playbook that tries to reach production

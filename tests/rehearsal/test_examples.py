@@ -35,7 +35,7 @@ def add_stand_ins(site: Site) -> str:
     """Add the files that the optional file names, and return the option for the Debian release."""
     path = site.directory / "rehearsal.yml"
     settings = path.read_text(encoding="utf-8") if path.exists() else ""
-    if "shop.war" in settings:
+    if ": shop.war" in settings:
         with zipfile.ZipFile(site.directory / "shop.war", "w") as archive:
             for name, text in SHOP.items():
                 archive.writestr(name, text)
@@ -105,11 +105,27 @@ def test_heartbeat_passes_and_fences_by_ipmi(site: Site) -> None:
 
 
 def test_web_stack_passes(site: Site) -> None:
+    """Elastic's repository cannot be reached, so Elasticsearch is installed as in its first example."""
+    shutil.copytree(ROOT / "examples" / "web_stack", site.directory, dirs_exist_ok=True)
     shutil.copytree(ROOT / "inventories" / "web_stack", site.directory, dirs_exist_ok=True)
     (site.directory / "hosts.yml").rename(site.directory / "inventory.yml")
-    site.write("rehearsal.yml", (ROOT / "examples/rehearsals/web_stack.yml").read_text(encoding="utf-8"))
+    settings = yaml.safe_load((site.directory / "rehearsal.yml").read_text(encoding="utf-8"))
+    of_archive = yaml.safe_load((ROOT / "examples/rehearsals/elasticsearch.yml").read_text(encoding="utf-8"))
+    site.write("rehearsal.yml", {**settings, "variables": {**settings["variables"], **of_archive["variables"]}})
     assert site.rehearse(add_stand_ins(site)) == 0
     check_report(site)
+
+
+@pytest.mark.parametrize("page", ["haproxy", "java_apps", "large_redis", "mariadb", "postgresql"])
+def test_a_worked_example_passes(site: Site, page: str) -> None:
+    shutil.copytree(ROOT / "examples" / page, site.directory, dirs_exist_ok=True)
+    assert site.rehearse() == 0
+    check_report(site)
+    runs = site.read_report()["runs"]
+    assert runs[-1]["fault"]["kind"] == "power_on"
+    assert ("freeze" in [run["fault"]["kind"] for run in runs]) == (page not in ("large_redis", "postgresql"))
+    if page in ("mariadb", "postgresql"):
+        assert {run["probes"][0]["measures"]["lost_writes"] for run in runs} == {0}
 
 
 @pytest.mark.parametrize("system", SYSTEMS)

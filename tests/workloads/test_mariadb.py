@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import json
 import re
+import shutil
 from collections.abc import Iterator
 
 import pytest
@@ -15,7 +16,7 @@ from steadfast_matrix.watch import read_holdings
 from steadfast_verbs import open_example
 
 pytestmark = pytest.mark.logged
-[PREPARE] = re.findall(r"(?s)```sh\n(.*?)```", (ROOT / "docs/examples/mariadb.md").read_text("utf-8"))
+OF_PLAYBOOK = {"database_vip": "{{ lab_networks.service.vips[0] }}", "vault_drill_password": "l'a\\b"}
 #: Each node sees the load of the whole lab, and would run one action at a time.
 LAB = {"pacemaker_properties": {"load-threshold": "5000%"}}
 #: The server counts errors only for hosts whose name it has looked up. A single one blocks such a host.
@@ -30,8 +31,9 @@ class Machines(Example):
         """Prepare the database, too."""
         self.boot()
         shell("client", "apt-get install --yes --no-install-recommends mariadb-client")
+        self.check_playbook(shutil.copy(ROOT / "examples/mariadb/prepare.yml", self.directory))
         for node in self.nodes:
-            shell(node, PREPARE + STRICT)
+            shell(node, STRICT)
         self.provision()
         account = (
             "CREATE DATABASE shop; CREATE TABLE shop.items (id bigint); GRANT ALL ON shop.* TO shop IDENTIFIED BY 'lab'"
@@ -39,7 +41,7 @@ class Machines(Example):
         shell(find_holder(), f'mariadb -e "{account}"')
 
 
-EXAMPLE = Machines("mariadb", "workload", LAB)
+EXAMPLE = Machines("mariadb", "workload", {**LAB, **OF_PLAYBOOK})
 SQL = "mariadb --connect-timeout=5 -h $VIP -u shop -plab -N shop -e"
 
 

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import re
+import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
 
@@ -15,9 +16,14 @@ from steadfast_examples import ROOT, Example
 from steadfast_verbs import open_example
 
 pytestmark = pytest.mark.logged
-PREPARE, REBUILD, RECOVER = re.findall(
-    r"(?s)```sh\n(.*?)```", (ROOT / "docs/examples/postgresql.md").read_text("utf-8")
-)
+[RECOVER] = re.findall(r"(?s)```sh\n(pg_ctl.*?)```", (ROOT / "docs/examples/postgresql.md").read_text("utf-8"))
+FILES = ROOT / "examples" / "postgresql"
+OF_PLAYBOOKS = {
+    "database_vip": "{{ lab_networks.service.vips[0] }}",
+    "database_address": "{{ lab_addresses.service }}",
+    "vault_replication_password": "l:a'b\\",
+    "vault_drill_password": "lab",
+}
 #: Each node sees the load of the whole lab, and would run one action at a time.
 LAB = {"pacemaker_properties": {"load-threshold": "5000%"}, "pacemaker_operation_defaults": {"timeout": "60s"}}
 
@@ -26,9 +32,12 @@ class Machines(Example):
     def build(self) -> None:
         """The first tests prepare the database, and build the cluster."""
         self.boot()
+        shutil.copytree(
+            FILES, self.directory, ignore=shutil.ignore_patterns("group_vars", "inventory.yml"), dirs_exist_ok=True
+        )
 
 
-EXAMPLE = Machines("postgresql", "workload", LAB)
+EXAMPLE = Machines("postgresql", "workload", {**LAB, **OF_PLAYBOOKS})
 PSQL = "timeout 10 /usr/lib/postgresql/15/bin/psql -XAtq -h $VIP -U postgres"
 WRITER = f"""while sleep 0.5; do
     id=$(date +%s%3N)
@@ -39,16 +48,8 @@ PATIENCE_S = 120
 
 def shell(node: str, script: str) -> str:
     lab = yaml.safe_load((ROOT / "build/lab" / EXAMPLE.lab_name / "inventory.yml").read_text())["all"]
-    addresses = {name: host["lab_addresses"]["service"] for name, host in lab["hosts"].items()}
     vip = lab["vars"]["lab_networks"]["service"]["vips"][0]
-    variables = [
-        f"VIP={vip}",
-        f"PRIMARY={vip}",
-        f"ADDRESS={addresses[node]}",
-        f"DB1={addresses['db1']}",
-        "PASSWORD=lab",
-    ]
-    code, output = EXAMPLE.lab.execute(node, "env", *variables, "sh", "-ec", f"exec 2>&1\n{script}", timeout=600)
+    code, output = EXAMPLE.lab.execute(node, "env", f"VIP={vip}", "sh", "-ec", f"exec 2>&1\n{script}", timeout=600)
     assert code == 0, output
     return output.strip()
 
@@ -91,16 +92,15 @@ def machines() -> Iterator[None]:
 
 def test_the_database_is_prepared() -> None:
     shell("client", "apt-get install --yes --no-install-recommends postgresql-client-15")
+    EXAMPLE.check_playbook("prepare.yml")
     for node in EXAMPLE.nodes:
-        shell(node, f"{PREPARE}\necho 'host postgres postgres samenet trust' >> pg_hba.conf")
-    shell("db1", "runuser -u postgres -- psql -c 'CREATE TABLE rows (id bigint)'")
-    shell("db2", f"PRIMARY=$DB1\n{REBUILD}")
-    shell("db1", "pg_ctlcluster 15 main stop")
+        shell(node, "echo 'host postgres postgres samenet trust' >> /etc/postgresql/15/main/pg_hba.conf")
 
 
 def test_build_and_verify() -> None:
     play("pacemaker")
-    assert not re.search(r"changed=[1-9]", play("pacemaker"))
+    shell("client", f"{PSQL} -c 'CREATE TABLE rows (id bigint)'")
+    assert not re.search(r"changed=[1-9]", play("pacemaker") + EXAMPLE.check_playbook("prepare.yml"))
     output = play("pacemaker_verify")
     assert re.search(r"db1 holds [^;]*pgsqld \(promoted", output)
     assert "at-boot" not in output
@@ -179,7 +179,7 @@ def test_the_crashed_primary_stays_out_until_it_is_rebuilt() -> None:
     with write_rows():
         shell(crashed, "systemctl start pacemaker; ! systemctl is-active pacemaker")
         assert "database-needs-rebuild" in play("pacemaker", "pacemaker_enabled=true", fails=True)
-        shell(crashed, REBUILD)
+        EXAMPLE.check_playbook("rebuild.yml", "-e", f"lost_node={crashed}")
         play("pacemaker")
         play("pacemaker_verify")
     assert (find_roles()[0], EXAMPLE.lab.state.nodes[crashed].pid) == (primary, boot)
