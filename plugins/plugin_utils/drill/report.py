@@ -14,7 +14,7 @@ from typing import Optional
 import jinja2
 
 from ...module_utils.drill.analysis.measures import MEASURES, format_duration
-from ...module_utils.drill.report import figure, formatting, scale
+from ...module_utils.drill.report import change, figure, formatting, markdown, scale
 from ...module_utils.drill.report.arguments import ReportArguments, ReportReply, read_run
 from ...module_utils.drill.report.build import add_run, create_report
 from ...module_utils.drill.report.junit import render_junit
@@ -31,8 +31,8 @@ def render_html(report: Report) -> str:
 
 
 def render_markdown(report: Report) -> str:
-    """Return the report for a ticket or a change record."""
-    return _render_template("report.md.j2", report)
+    """Return the report for a ticket. That of a change is short, for a merge request."""
+    return _render_template("change.md.j2" if "change" in report else "report.md.j2", report)
 
 
 def _render_template(name: str, report: Report) -> str:
@@ -51,21 +51,11 @@ def _render_template(name: str, report: Report) -> str:
         milliseconds=formatting.format_in_milliseconds,
         moment=formatting.format_time,
         percent=scale.format_percent,
-        cell=_escape_markdown,
+        cell=markdown.escape_text,
+        block=markdown.format_block,
     )
     return environment.get_template(name).render(
-        report=report, formatting=formatting, figure=figure, scale=scale, measures=MEASURES
-    )
-
-
-def _escape_markdown(text: object) -> str:
-    return (
-        str(text)
-        .replace("\\", "\\\\")
-        .replace("|", "\\|")
-        .replace("<", "&lt;")
-        .replace("](", "]\\(")
-        .replace("\n", " ")
+        report=report, change=change, formatting=formatting, figure=figure, scale=scale, measures=MEASURES
     )
 
 

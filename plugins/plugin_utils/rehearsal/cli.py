@@ -1,6 +1,13 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Rehearses an inventory on a twin in containers: check mode, first run, second run, verify, and the drills.
+"""Rehearses an inventory on a twin in containers, and writes a report. It calls sudo if you are not root.
+
+For a twin that --keep has kept:
+  rehearse run PLAYBOOK [OPTION ...]    run a playbook with your present files, while a client watches
+  rehearse shell HOST [COMMAND ...]     look into a machine
+  rehearse list                         list the twins
+  rehearse remove [TWIN ... | --all]    remove twins
+  rehearse clean                        also remove images and cached packages, and restore this machine's limits
 
 Exit codes: 0 passed, 1 failed, 2 could not start, 130 interrupted. See docs/rehearse.md.
 """
@@ -8,191 +15,165 @@ Exit codes: 0 passed, 1 failed, 2 could not start, 130 interrupted. See docs/reh
 from __future__ import annotations
 
 import argparse
-import collections
-import contextlib
-import json
 import os
 import re
+import shutil
 import signal
 import sys
-import tempfile
-import threading
-import time
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Sequence
+from functools import partial
 from pathlib import Path
 
-from ...module_utils.host.deletion import remove_tree
-from ..lab import Lab, host, lifecycle
-from ..lab.errors import LabError, log_progress
-from ..lab.identity import Identity, find_checkout_root
+from ansible.release import __version__ as ansible_version
+
+from ..lab import host
+from ..lab.errors import LabError
+from ..lab.identity import INSTALLED_ROOT, Identity, find_checkout_root
 from ..lab.topology import RELEASES
-from . import limits, repository, survey, twin
-from .isolation import check_isolation
-from .report import list_differences, write_report
-from .sandbox import PROGRAMS, Sandbox, hand_over
-from .settings import FILE_NAME, read_settings
-from .story import BESIDE_PLAYBOOK, Step, Story
+from . import again, report, repository, twins, whole
+from .sandbox import PROGRAMS, find_user_site
+from .workspace import SIGNALS
 
 PASSED = 0
 FAILED = 1
 COULD_NOT_START = 2
 INTERRUPTED = 128 + signal.SIGINT
-_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+_OLDEST_ANSIBLE = (2, 16)
+#: the environment variables that pass through sudo
+_PASSED_ON = re.compile(r"ANSIBLE_\w+|STEADFAST_\w+|(https?|no)_proxy|(HTTPS?|NO)_PROXY")
+
+#: It returns False for a failed rehearsal, and raises LabError.
+Action = Callable[[], "bool | None"]
 
 
-def parse_arguments(words: Sequence[str]) -> argparse.Namespace:
-    """Exits with COULD_NOT_START if they are wrong."""
+def _parse_path(text: str) -> Path:
+    return repository.expand_path(text, Path.cwd())
 
-    def parse_path(text: str) -> Path:
-        return repository.expand_path(text, Path.cwd())
 
-    parser = argparse.ArgumentParser(prog="rehearse", description=__doc__)
-    parser.add_argument("--inventory", type=parse_path, required=True, help="a file or a directory, as for Ansible")
-    parser.add_argument("--playbook", type=parse_path, help="default: steadfast.ha.site")
+def _make_parser(command: str, description: str | None) -> argparse.ArgumentParser:
+    return argparse.ArgumentParser(
+        prog=f"rehearse {command}".strip(),
+        description=description,
+        formatter_class=argparse.RawDescriptionHelpFormatter,
+        allow_abbrev=not command,
+    )
+
+
+def _add_report_option(parser: argparse.ArgumentParser) -> None:
+    root = find_checkout_root()
+    default = "rehearsal-report" if root == INSTALLED_ROOT else str(root / "build" / "rehearsal")
+    parser.add_argument("--report-dir", type=_parse_path, default=default, help="default: %(default)s")
+
+
+def _add_twin_option(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("--twin", help="default: the twin of the repository that you are in, or the only one")
+
+
+def parse_rehearsal(words: Sequence[str]) -> whole.Options:
+    """Exits with COULD_NOT_START if the words are wrong."""
+    parser = _make_parser("", __doc__)
+    parser.add_argument(
+        "-i", "--inventory", type=_parse_path, required=True, help="a file or a directory, as for Ansible"
+    )
+    parser.add_argument("--playbook", type=_parse_path, help="default: steadfast.ha.site")
     parser.add_argument("--from", dest="revision", help="build this git revision first, and watch the change from it")
     parser.add_argument("--release", choices=RELEASES, default=RELEASES[0], help="a Debian release, or a stand-in")
     parser.add_argument("--image", default="", help="a container image in place of that Debian")
-    parser.add_argument("--report-dir", type=parse_path, default=find_checkout_root() / "build" / "rehearsal")
-    parser.add_argument("--only-runs", action="store_true", help="end after the second run")
+    _add_report_option(parser)
+    parser.add_argument("--only-runs", action="store_true", help="end after the second run: no verify, and no drills")
     parser.add_argument("--keep", action="store_true", help="leave the twin running")
-    return parser.parse_args(words)
+    return whole.Options(**vars(parser.parse_args(words)))
 
 
-@contextlib.contextmanager
-def _open_workspace(name: str, *, keeps_twin: bool) -> Iterator[Path]:
-    """Yield a directory for the copies, which have secrets. It and the twin go, however the rehearsal ends."""
-    directory = Path(tempfile.mkdtemp(prefix=f"steadfast-{name}-", dir="/var/tmp"))
-    identity = Identity(find_checkout_root(), name)
-    try:
-        yield directory
-    finally:
-        for number in _SIGNALS:
-            signal.signal(number, signal.SIG_IGN)
-        _join_threads()
-        remove_tree(str(directory))
-        if keeps_twin and identity.directory.exists():
-            _print_how_to_enter(identity)
-        elif identity.directory.exists():
-            log_progress("removing the twin")
-            lifecycle.down(identity)
+def parse_run(words: Sequence[str]) -> again.Options:
+    """Exits with COULD_NOT_START if the words are wrong."""
+    parser = _make_parser("run", "Runs a playbook on a kept twin. Further options go to ansible-playbook.")
+    parser.add_argument("playbook", help="a file in your repository, or a name such as steadfast.ha.maintain")
+    _add_twin_option(parser)
+    _add_report_option(parser)
+    parser.add_argument("-e", "--extra-vars", action="append", default=[], help="as for ansible-playbook")
+    parser.add_argument("-l", "--limit", default="", help="as for ansible-playbook")
+    parser.add_argument("-C", "--check", action="store_true", help="as for ansible-playbook")
+    parser.add_argument("-i", "--inventory", "--inventory-file", help=argparse.SUPPRESS)
+    arguments, others = parser.parse_known_args(words)
+    # The value of an option that only Ansible knows would be taken for the playbook.
+    if others and others[0] in words[: words.index(arguments.playbook)]:
+        parser.error(f"write the playbook before {others[0]}")
+    if vars(arguments).pop("inventory"):
+        parser.error("a twin knows its inventory. Leave --inventory out")
+    return again.Options(**vars(arguments), others=others)
 
 
-def _join_threads() -> None:
-    """Wait for the other threads. One that was just starting may still make a container."""
-    for thread in threading.enumerate():
-        if thread is threading.current_thread() or thread.daemon:
-            continue
-        # It cannot be joined before it runs. If Ctrl-C has come earlier in its start, it never will.
-        for _try in range(100):
-            try:
-                thread.join()
-                break
-            except RuntimeError:
-                time.sleep(0.05)
+def _parse_other(command: str, words: Sequence[str]) -> Action:
+    if command == "shell":
+        parser = _make_parser(command, "Opens a shell of root on a machine of a kept twin, or runs a command there.")
+        _add_twin_option(parser)
+        parser.add_argument("host", help="its name in the inventory")
+        parser.add_argument("command", nargs=argparse.REMAINDER)
+        arguments = parser.parse_args(words)
+        return partial(twins.enter_machine, arguments.twin, arguments.host, arguments.command)
+    if command == "remove":
+        parser = _make_parser(command, "Removes twins. Without a name: that of the repository that you are in.")
+        parser.add_argument("twin", nargs="*")
+        parser.add_argument("--all", action="store_true", help="all twins on this machine")
+        arguments = parser.parse_args(words)
+        return partial(twins.remove_twins, arguments.twin, takes_all=arguments.all)
+    if command == "plan-clients":
+        return partial(again.plan_next_clients, Identity(find_checkout_root(), words[0]))
+    action = twins.print_twins if command == "list" else twins.clean_machine
+    _make_parser(command, action.__doc__).parse_args(words)
+    return action
 
 
-def _print_how_to_enter(identity: Identity) -> None:
-    driver = f"{'sudo ' if 'SUDO_USER' in os.environ else ''}{identity.root / 'molecule' / 'lab' / 'lab'}"
-    print("The twin stays. Look into it:")
-    for node in Lab.open(identity.lab, identity.root).state.plan.nodes:
-        print(f"  {driver} shell --lab {identity.lab} {node.name}")
-    print("Ansible cannot run on it any more. To try a change, rehearse again with FROM.")
-    print(f"Remove it: {driver} down --lab {identity.lab}")
+def _parse_command(words: Sequence[str]) -> tuple[Action, Path | None]:
+    """Return what to do, and the directory of its report."""
+    command = words[0] if words else ""
+    if command in ("shell", "list", "remove", "clean", "plan-clients"):
+        return _parse_other(command, words[1:]), None
+    if command == "run":
+        run = parse_run(words[1:])
+        return partial(again.run_playbook, run), run.report_dir
+    rehearsal = parse_rehearsal(words)
+    return partial(whole.rehearse, rehearsal), rehearsal.report_dir
 
 
-def _make_copy(files: repository.Repository, revision: str | None, target: Path) -> Path:
-    """Raises LabError."""
-    if revision:
-        repository.copy_revision(files.root, revision, target)
-    else:
-        repository.copy_repository(files.root, target)
-    for path in filter(None, (files.inventory, files.playbook)):
-        if not (target / path.relative_to(files.root)).exists():
-            raise LabError(f"FROM: the revision {revision} has no {path}. Name a later one")
-    if files.playbook:
-        (target / files.playbook.with_name(BESIDE_PLAYBOOK).relative_to(files.root)).touch()
-    hand_over(target)
-    return target
+def _check_ansible() -> None:
+    if tuple(map(int, ansible_version.split(".")[:2])) < _OLDEST_ANSIBLE:
+        raise LabError(
+            f"your PATH has ansible-core {ansible_version}, and the collection needs 2.16 or newer. See "
+            "docs/distributions.md. If you have a newer one, start this command without sudo: it calls sudo itself"
+        )
 
 
-def _read_memory() -> tuple[int, int]:
-    """Return the MiB that this machine has, and those that are free."""
-    sizes = dict(re.findall(r"(\w+): +(\d+)", Path("/proc/meminfo").read_text(encoding="ascii")))
-    return int(sizes["MemTotal"]) // 1024, int(sizes["MemAvailable"]) // 1024
-
-
-def _clear_report(directory: Path) -> Path:
-    """Remove the last report, so that nobody takes it for this one. Return the directory for the logs."""
-    for path in (*directory.glob("report.*"), *directory.glob("logs/*.log")):
-        path.unlink()
-    (directory / "logs").mkdir(parents=True, exist_ok=True)
-    return directory / "logs"
-
-
-def rehearse(arguments: argparse.Namespace, name: str, directory: Path) -> int:
-    """Return PASSED or FAILED. Raises LabError if the rehearsal cannot start."""
-    logs = _clear_report(arguments.report_dir)
-    files = repository.find_repository(arguments.inventory, arguments.playbook)
-    if (files.inventory / FILE_NAME).exists():
-        raise LabError(f"Ansible would read {files.inventory / FILE_NAME} as an inventory. Move it one directory up")
-    settings = read_settings(files.find_settings())
-    if settings.prepare and not settings.prepare.is_relative_to(files.root):
-        raise LabError(f"prepare: {settings.prepare} is not in {files.root}. Move it there")
-    log_progress(f"reading a copy of {files.root}, with {files.find_settings() or f'no {FILE_NAME}'}")
-    sandbox = Sandbox(directory, files, settings)
-    copy = _make_copy(files, None, directory / "present")
-    inventory = survey.select_hosts(survey.read_inventory(sandbox, copy, "inventory", logs), settings.leave_out)
-    former = None
-    if arguments.revision:
-        former = arguments.revision, _make_copy(files, arguments.revision, directory / "former")
-        inventory = survey.add_former(inventory, survey.read_inventory(sandbox, former[1], "former-inventory", logs))
-    plan = twin.plan_twin(inventory, settings)
-    needed_mib = limits.check_memory(inventory, *_read_memory())
-    survey.check_syntax(sandbox, copy, logs)
-
-    log_progress(f"building a twin of {len(inventory.hosts)} hosts, which need about {needed_mib} MiB")
-    lab = twin.build_twin(
-        plan,
-        name,
-        sandbox.public_key,
-        release=arguments.release,
-        image=arguments.image,
-        sources=settings.package_sources,
-    )
-    controller = plan.layout.controller.name
-    sandbox.network_pid = lab.state.nodes[controller].pid
-    sandbox.write_hosts(plan.names)
-    isolation = check_isolation(sandbox, copy, lab, controller, logs / "isolation.log")
-    log_progress(isolation)
-
-    replaced = limits.list_replacements(inventory)
-    power = sandbox.write_file("power.json", twin.describe_power(plan, lab))
-    story = Story(sandbox, inventory, logs, copy, former, power, [f"--extra-vars={json.dumps(replaced)}"])
-    steps = [Step("Isolation", detail=isolation), *story.play(only_runs=arguments.only_runs)]
-
-    about = {"steadfast.ha": inventory.collection}
-    if plan.boards:
-        counts = collections.Counter(twin.read_fencing(plan, lab))
-        about["switched by IPMI"] = ", ".join(f"{text} ({count}×)" for text, count in counts.items()) or "nothing"
-    print(write_report(arguments.report_dir, sandbox, steps, list_differences(plan, lab, settings, replaced), about))
-    print(f"Report: {arguments.report_dir}/report.html. Ansible's output is in {logs}.")
-    return FAILED if any(step.verdict == "fail" for step in steps) else PASSED
+def _become_root(words: Sequence[str]) -> None:
+    """Start this command again by sudo, with the same Python and the same Ansible. Raises LabError."""
+    if not shutil.which("sudo"):
+        raise LabError("a twin needs root, and this machine has no sudo. Run the command as root")
+    names = ",".join(filter(_PASSED_ON.fullmatch, os.environ))
+    libraries = [f"PYTHONPATH={path}" for path in find_user_site()[:1]]
+    command = ["sudo", f"--preserve-env={names}", "env", *libraries, sys.executable, "-B", sys.argv[0], *words]
+    os.execvp(command[0], command)  # noqa: S606 - it is the user's own command
 
 
 def main(words: Sequence[str]) -> int:
     """Return the exit code."""
-    arguments = parse_arguments(words)
-    for number in _SIGNALS:
+    action, report_directory = _parse_command(words)
+    for number in SIGNALS:
         signal.signal(number, signal.default_int_handler)
     # The sandbox reads files that root writes.
     os.umask(0o022)
-    name = f"rehearsal-{os.getpid()}"
     try:
+        _check_ansible()
+        if report_directory:
+            # Before sudo, so that the directory is the user's.
+            report.clear_report(report_directory)
+        if os.geteuid():
+            _become_root(words)
         host.check_host(PROGRAMS)
-        with _open_workspace(name, keeps_twin=arguments.keep) as directory:
-            return rehearse(arguments, name, directory)
+        return FAILED if action() is False else PASSED
     except (LabError, OSError) as error:
-        print(f"The rehearsal could not start: {str(error).rstrip('.')}.", file=sys.stderr)
+        subject = "The rehearsal could not start" if report_directory else "Error"
+        print(f"{subject}: {str(error).rstrip('.')}.", file=sys.stderr)
         return COULD_NOT_START
     except KeyboardInterrupt:
         print("The rehearsal was interrupted.", file=sys.stderr)

@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from ...module_utils.drill.report.types import Revision
 from ..lab.errors import LabError
 from ..lab.identity import COLLECTION, find_checkout_root
 from ..lab.run import run
@@ -52,6 +53,10 @@ class Repository:
     def directory(self) -> Path:
         """Where Ansible runs: at the nearest ``ansible.cfg``."""
         return self._find_file("ansible.cfg", self.root / "ansible.cfg").parent
+
+    def name_file(self, path: str) -> str:
+        """Return a path as it is within the repository. The name of a collection's playbook stays."""
+        return path.removeprefix(f"{self.root}/")
 
     def find_settings(self) -> Path | None:
         """Return the optional file, if there is one."""
@@ -94,9 +99,9 @@ class Repository:
 
 def find_repository(inventory: Path, playbook: Path | None) -> Repository:
     """Return the git repository of these files, or else the directory that has both. Raises LabError."""
-    for name, path in (("INVENTORY", inventory), ("PLAYBOOK", playbook)):
+    for name, path in (("inventory", inventory), ("playbook", playbook)):
         if path and not path.exists():
-            raise LabError(f"{name}: {path} does not exist. Correct the path")
+            raise LabError(f"the {name} {path} does not exist. Correct the path")
     inventory = inventory.resolve()
     playbook = playbook.resolve() if playbook else None
     common = Path(os.path.commonpath([path.parent for path in (inventory, playbook) if path]))
@@ -135,19 +140,45 @@ def _is_needed(path: Path) -> bool:
     return path.is_dir() and not (path.name == ".git" or path == find_checkout_root() or (path / "pyvenv.cfg").exists())
 
 
+def _format_git(root: Path) -> list[str]:
+    """Without its locks, git writes nothing into the repository."""
+    return ["git", "--no-optional-locks", "-c", "safe.directory=*", "-c", "core.fsmonitor=false", "-C", str(root)]
+
+
+def _is_installed(name: str) -> bool:
+    """Return whether ansible-galaxy has made a file. A repository may have forgotten to ignore these."""
+    return "ansible_collections" in Path(name).parts
+
+
+def read_revision(root: Path, revision: str = "") -> Revision:
+    """Return the commit of a revision, or else that of the present files."""
+    git = _format_git(root)
+    log = [*git, "log", "-1", "--no-show-signature", "--format=%H %s", "--end-of-options", revision or "HEAD", "--"]
+    output = run(log, check=False).stdout if (root / ".git").exists() else ""
+    commit, _space, subject = output.strip().partition(" ")
+    is_modified = False
+    if commit and not revision:
+        entries = run([*git, "status", "--porcelain", "-z", "--untracked-files=all"]).stdout.split("\0")
+        is_modified = any(entry and not (entry.startswith("?? ") and _is_installed(entry[3:])) for entry in entries)
+    return {"commit": commit, "subject": subject, "is_modified": is_modified}
+
+
 def copy_revision(root: Path, revision: str, target: Path) -> None:
     """Write the files of a git revision. What git ignores, such as installed roles, stays as it is. Raises LabError."""
-    git = ["git", "-c", "safe.directory=*", "-c", "core.fsmonitor=false", "-C", str(root)]
+    git = _format_git(root)
     if not (root / ".git").exists():
-        raise LabError(f"FROM: {root} is not a git repository. Leave FROM out, or commit the former files there")
+        raise LabError(
+            f"{root} is not a git repository, so it has no revision {revision}. Commit the former files there"
+        )
     commit = run([*git, "rev-parse", "--verify", "--end-of-options", f"{revision}^{{commit}}"], check=False)
     if commit.returncode:
-        raise LabError(f"FROM: {root} has no git revision {revision}. Name a branch, a tag or a commit of it")
+        raise LabError(f"{root} has no git revision {revision}. Name a branch, a tag or a commit of it")
     copy_repository(root, target)
+    tracked = set(run([*git, "ls-files", "-z"]).stdout.split("\0"))
     for name in filter(
         None, run([*git, "ls-files", "-z", "--cached", "--others", "--exclude-standard"]).stdout.split("\0")
     ):
-        if (target / name).is_symlink() or (target / name).is_file():
+        if (name in tracked or not _is_installed(name)) and ((target / name).is_symlink() or (target / name).is_file()):
             (target / name).unlink()
     # Not git archive: it would leave out what .gitattributes does not export.
     with tempfile.TemporaryDirectory() as directory:

@@ -14,10 +14,11 @@ import os
 import shutil
 import subprocess
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from pathlib import Path
 
 from ...module_utils.host.ownership import give_tree
+from ...module_utils.pipeline.rendered_files import mask_secrets
 from ..lab.errors import LabError
 from ..lab.host import find_ansible_parent, list_python_directories
 from ..lab.identity import COLLECTION
@@ -48,8 +49,8 @@ _OF_THE_MACHINE = (
 class Sandbox:
     """The controller of one rehearsal. Its files are in ``directory``, which only root can enter."""
 
-    def __init__(self, directory: Path, repository: Repository, settings: Settings) -> None:
-        """Raises LabError."""
+    def __init__(self, directory: Path, repository: Repository, settings: Settings, key: str) -> None:
+        """``key`` is the private key that logs in to the twin. Raises LabError."""
         self.directory = directory
         self.repository = repository
         self.settings = settings
@@ -57,6 +58,8 @@ class Sandbox:
         self.exchange = directory / "exchange"
         #: the process whose network a command gets; None: no network
         self.network_pid: int | None = None
+        #: texts that no log and no report may show
+        self.secrets: Collection[str] = ()
         for path in (self.exchange, directory / "home" / ".ansible"):
             path.mkdir(parents=True)
         (directory / "passwd").write_text(f"{ACCOUNT}:x:{UID}:{UID}::{find_home()}:/bin/sh\n", encoding="utf-8")
@@ -64,8 +67,8 @@ class Sandbox:
         self.write_hosts({})
         self.write_file("variables.json", json.dumps(settings.variables, default=str))
         self._vault_ids = self._copy_vault_passwords()
-        run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", str(self.exchange / "key")])
-        self.public_key = (self.exchange / "key.pub").read_text(encoding="utf-8").strip()
+        self.write_file("key", key)
+        (self.exchange / "key").chmod(0o600)
         for path in (self.exchange, directory / "home"):
             hand_over(path)
 
@@ -94,6 +97,10 @@ class Sandbox:
         # A link could lead root to a file that the sandbox hides.
         is_plain = path.is_file() and path.resolve() == self.exchange.resolve() / name
         return path.read_text(encoding="utf-8", errors="replace") if is_plain else ""
+
+    def mask(self, text: str) -> str:
+        """Return a text without the secrets."""
+        return mask_secrets(text, self.secrets)
 
     def write_hosts(self, addresses: Mapping[str, str]) -> None:
         """Let these names resolve. No others do."""
@@ -125,7 +132,7 @@ class Sandbox:
         paths = self.repository.list_search_paths()
         paths["ANSIBLE_COLLECTIONS_PATH"].append(_COLLECTIONS)
         paths["ANSIBLE_CALLBACK_PLUGINS"].append(TOOLS / "callback")
-        user_site = _find_user_site()
+        user_site = find_user_site()
         programs = [*user_site[1:], Path(sys.executable).parent, "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin"]
         return {
             "PATH": ":".join(map(str, programs)),
@@ -145,6 +152,8 @@ class Sandbox:
             "ANSIBLE_CALLBACK_RESULT_FORMAT": "yaml",
             "ANSIBLE_CALLBACKS_ENABLED": "rehearsal_events",
             "ANSIBLE_NOCOLOR": "true",
+            "ANSIBLE_FORCE_COLOR": "false",
+            "ANSIBLE_NOCOWS": "true",
         }
 
     def _list_mounts(self, copy: Path) -> list[str]:
@@ -155,7 +164,7 @@ class Sandbox:
         outside = [path for path in (*of_user, find_home() / ".ansible/plugins") if not path.is_relative_to(root)]
         ssh = Path(shutil.which("ssh") or "").resolve()
         read_only = {
-            **{path: path for path in (*of_machine, *of_python, *_find_user_site(), *outside)},
+            **{path: path for path in (*of_machine, *of_python, *find_user_site(), *outside)},
             **{
                 _COLLECTIONS / "ansible_collections/steadfast/ha" / name: COLLECTION / name
                 for name in _OF_THE_COLLECTION
@@ -180,7 +189,14 @@ class Sandbox:
         return arguments
 
 
-def _find_user_site() -> list[Path]:
+def make_key_pair(directory: Path) -> tuple[str, str]:
+    """Return a new private key for SSH, and its public key."""
+    path = directory / "key"
+    run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", ACCOUNT, "-f", str(path)])
+    return path.read_text(encoding="ascii"), path.with_suffix(".pub").read_text(encoding="ascii").strip()
+
+
+def find_user_site() -> list[Path]:
     """Return the directories of the libraries and of the commands, if ``pip install --user`` has installed Ansible."""
     libraries = find_ansible_parent()
     if libraries is None or any(libraries.is_relative_to(path) for path in list_python_directories()):

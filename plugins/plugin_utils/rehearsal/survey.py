@@ -10,7 +10,7 @@ import json
 import re
 import socket
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -72,10 +72,12 @@ class Survey:
     left_out: Sequence[str] = ()
     #: those of the revision that the rehearsal begins with
     former_stacks: Sequence[Stack] = ()
+    #: the values that are encrypted, or whose names say that they are secret
+    secrets: Sequence[str] = field(default=(), repr=False)
 
 
-def read_inventory(sandbox: Sandbox, copy: Path, name: str, log_directory: Path) -> Survey:
-    """Return all hosts of a copy of the repository. Raises LabError."""
+def read_inventory(sandbox: Sandbox, copy: Path, name: str, log_directory: Path, options: Sequence[str] = ()) -> Survey:
+    """Return all hosts of a copy of the repository. ``options`` are for Ansible. Raises LabError."""
     repository = sandbox.repository
     beside = repository.playbook.parent if repository.playbook else repository.directory
     playbooks = {beside: [_format_play(_compose_entries("hosts: all"))]}
@@ -91,7 +93,7 @@ def read_inventory(sandbox: Sandbox, copy: Path, name: str, log_directory: Path)
         "ANSIBLE_INVENTORY_ANY_UNPARSED_IS_FAILED": "true",
         "REHEARSAL_SURVEY": str(EXCHANGE / f"{name}.json"),
     }
-    run = PlaybookRun(sandbox, copy, name, log_directory, list(map(str, paths)), environment=environment)
+    run = PlaybookRun(sandbox, copy, name, log_directory, [*map(str, paths), *options], environment=environment)
     if not run.wait():
         raise LabError(_explain_failure(run, repository.root, copy))
     for path in paths:
@@ -160,7 +162,7 @@ def _find_broken_variables(root: Path, copy: Path) -> Iterator[str]:
 
 
 def _explain_failure(run: PlaybookRun, root: Path, copy: Path) -> str:
-    output = run.log.read_text(encoding="utf-8", errors="replace")
+    output = run.read_output()
     mistake = re.search(r"(YAML parsing failed: .*)\nOrigin: (/.*:\d+):\d+\n", output)
     # An inventory script that fails is tried as YAML, too.
     if mistake and "'script' plugin" not in output:
@@ -202,7 +204,8 @@ def _merge_records(records: Sequence[Any]) -> Survey:
             "the inventory has no hosts. See what Ansible finds in it: ansible-inventory -i INVENTORY --graph"
         )
     whole = next(record for record in records if "stacks" in record)
-    return Survey(machines, [Stack(**entry) for entry in whole["stacks"]], whole["collection"])
+    secrets = sorted({secret for record in records for secret in record["secrets"]})
+    return Survey(machines, [Stack(**entry) for entry in whole["stacks"]], whole["collection"], secrets=secrets)
 
 
 def select_hosts(survey: Survey, names: Collection[str]) -> Survey:
@@ -217,7 +220,7 @@ def select_hosts(survey: Survey, names: Collection[str]) -> Survey:
         raise LabError(
             "the twin would have no cluster. Put the nodes into a group with the name of their system, such as "
             "keepalived. If the group has another name, say so in its variables, as in 'keepalived_group: web'. "
-            "If these variables are beside your playbook, give PLAYBOOK, too"
+            "If these variables are beside your playbook, name the playbook, too"
         )
     for stack in stacks:
         if missing := [node for node in stack.nodes if node in left_out]:
@@ -230,7 +233,7 @@ def select_hosts(survey: Survey, names: Collection[str]) -> Survey:
             )
     if locked := sorted({name for host in hosts for name in host.locked}):
         raise LabError(f"Vault cannot decrypt {', '.join(locked)}. {_VAULT_ADVICE}")
-    return Survey(hosts, stacks, survey.collection, left_out)
+    return replace(survey, hosts=hosts, stacks=stacks, left_out=left_out)
 
 
 def add_former(survey: Survey, former: Survey) -> Survey:
@@ -247,7 +250,9 @@ def add_former(survey: Survey, former: Survey) -> Survey:
                 variables={**now.variables, **host.variables},
             )
     watched = [stack for stack in former.stacks if set(stack.nodes).isdisjoint(survey.left_out)]
-    return replace(survey, hosts=list(hosts.values()), former_stacks=watched)
+    return replace(
+        survey, hosts=list(hosts.values()), former_stacks=watched, secrets=[*survey.secrets, *former.secrets]
+    )
 
 
 def resolve_names(names: Collection[str], settings: Settings) -> dict[str, str]:

@@ -7,12 +7,12 @@ from __future__ import annotations
 import fcntl
 import json
 import os
-from collections.abc import Mapping
+import re
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
 
 from ansible.errors import AnsibleError
-from ansible.parsing.vault import EncryptedString
 from ansible.plugins.action import ActionBase
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.inventory import clusters, stacks
 from ansible_collections.steadfast.ha.plugins.plugin_utils.runtime.inventory import open_inventory
@@ -26,6 +26,10 @@ _VARIABLES = """
     elasticsearch_heap elasticsearch_memory_percent tomcat_java_options tomcat_instances
 """.split()
 _SSH_PORT = 22
+#: the class of a single encrypted value: since ansible-core 2.19, and before
+_ENCRYPTED = ("EncryptedString", "AnsibleVaultEncryptedUnicode")
+_SECRET_NAME = re.compile(r"(?i)^vault_|(^|_)(pass|passwd|password|passphrase|pw|secret|token|key)s?$")
+_OF_ANSIBLE = ("hostvars", "vars")
 
 
 class ActionModule(ActionBase):
@@ -40,6 +44,7 @@ class ActionModule(ActionBase):
         connection = str(self._connection.transport)
         options = self._connection.get_options() if connection == "ssh" else {}
         roles = [role for roles in clusters.ROLES.values() for role in roles]
+        own = {key: value for key, value in task_vars.items() if key not in _OF_ANSIBLE}
         record: dict[str, object] = {
             "host": {
                 "name": name,
@@ -50,10 +55,9 @@ class ActionModule(ActionBase):
                 "ports": [options.get("port") or _SSH_PORT],
                 "users": [options.get("remote_user") or ""],
                 "variables": {key: self._resolve(task_vars[key]) for key in _VARIABLES if key in task_vars},
-                "locked": [
-                    key for key, value in task_vars.items() if key not in ("hostvars", "vars") and _is_locked(value)
-                ],
-            }
+                "locked": [key for key, value in own.items() if _is_locked(value)],
+            },
+            "secrets": list(_find_secrets(own, is_secret=False)),
         }
         if name == task_vars["ansible_play_hosts_all"][0]:
             record.update(stacks=_list_stacks(inventory), collection=_describe_collection())
@@ -78,11 +82,26 @@ def _is_locked(value: object) -> bool:
     if isinstance(value, (dict, list)):
         return any(map(_is_locked, value.values() if isinstance(value, dict) else value))
     try:
-        if isinstance(value, EncryptedString):
+        if type(value).__name__ in _ENCRYPTED:
             str(value)
     except AnsibleError:
         return True
     return False
+
+
+def _find_secrets(value: object, *, is_secret: bool) -> Iterator[str]:
+    """Yield each encrypted text, and each text below the name of a secret. A path is no secret."""
+    if isinstance(value, dict):
+        for key, entry in value.items():
+            yield from _find_secrets(entry, is_secret=is_secret or bool(_SECRET_NAME.search(str(key))))
+    elif isinstance(value, list):
+        for entry in value:
+            yield from _find_secrets(entry, is_secret=is_secret)
+    elif type(value).__name__ in _ENCRYPTED:
+        if not _is_locked(value):
+            yield str(value)
+    elif is_secret and isinstance(value, str) and not value.startswith("/") and "{{" not in value:
+        yield value
 
 
 def _list_stacks(inventory: clusters.Inventory) -> list[object]:

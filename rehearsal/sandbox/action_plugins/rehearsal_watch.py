@@ -1,10 +1,12 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Action: returns the probes that a drill has just planned, and what a planned change may cost them."""
+"""Action: writes down the probes that a drill has just planned, and what a planned change may cost them."""
 
 from __future__ import annotations
 
 import base64
+import json
+from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
@@ -19,30 +21,33 @@ _SHORTEST_INTERVAL_MS = 50
 
 
 class ActionModule(ActionBase):
-    """The argument ``files`` has the results of slurp for the ``files_to_read`` of an earlier call."""
+    """Without arguments, it returns the ``files_to_read``. Then ``files`` has the results of slurp for them."""
 
     _requires_connection = False
 
     def run(self, tmp: str | None = None, task_vars: Any = None) -> dict[str, object]:
-        """Return the arguments for drill_probe and drill_report."""
+        """Write what ``watch.py`` needs to the file ``dest``."""
         machine = load_machine()
         profile = machine.cluster.profile
         files = profile.files if profile and not machine.settings.probes else {}
+        if "dest" not in self._task.args:
+            paths = [{"name": name, "node": file.node, "path": file.path} for name, file in files.items() if file.path]
+            return {"files_to_read": paths}
         texts = {name: file.text for name, file in files.items()}
-        for result in self._task.args.get("files", ()):
+        for result in self._task.args["files"]:
             name = result["item"]["name"]
             texts[name] = files[name].extract(base64.b64decode(result["content"]).decode())
-        return {
-            "files_to_read": [
-                {"name": name, "node": file.node, "path": file.path} for name, file in files.items() if file.path
-            ],
+        client = {
             "files": texts,
             "probes": [
                 {**probe, "interval_ms": max(probe.get("interval_ms", 0), _SHORTEST_INTERVAL_MS)}
                 for probe in list_probes(machine)
             ],
             "budgets": _compute_budgets(machine),
+            "steady_ms": machine.settings.steady_ms,
         }
+        Path(self._task.args["dest"]).write_text(json.dumps(client), encoding="utf-8")
+        return {}
 
 
 def _compute_budgets(machine: Machine) -> dict[str, object]:

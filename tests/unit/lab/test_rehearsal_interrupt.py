@@ -8,14 +8,16 @@ import threading
 
 import pytest
 
-from plugins.plugin_utils.rehearsal import cli
+from plugins.plugin_utils.rehearsal import workspace
 
 
 @pytest.mark.parametrize("does_start", [True, False])
 def test_a_starting_thread_is_awaited(monkeypatch: pytest.MonkeyPatch, does_start: bool) -> None:
     ended: list[str] = []
     thread = threading.Thread(target=ended.append, args=["boot"])
-    monkeypatch.setattr(cli.threading, "enumerate", lambda: [thread])
-    monkeypatch.setattr(cli.time, "sleep", lambda _seconds: does_start and thread.ident is None and thread.start())
-    cli._join_threads()
+    monkeypatch.setattr(workspace.threading, "enumerate", lambda: [thread])
+    monkeypatch.setattr(
+        workspace.time, "sleep", lambda _seconds: does_start and thread.ident is None and thread.start()
+    )
+    workspace._join_threads()
     assert ended == (["boot"] if does_start else [])

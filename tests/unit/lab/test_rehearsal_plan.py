@@ -8,7 +8,6 @@ import ipaddress
 import re
 from pathlib import Path
 from typing import Any
-from unittest.mock import Mock
 
 import pytest
 import yaml
@@ -18,7 +17,6 @@ from plugins.plugin_utils.lab import LabError
 from plugins.plugin_utils.lab.topology import NODE_NAME
 from plugins.plugin_utils.rehearsal import boards, limits, playbooks, survey, twin
 from plugins.plugin_utils.rehearsal.settings import Settings, parse_settings
-from plugins.plugin_utils.rehearsal.story import Story
 from plugins.plugin_utils.rehearsal.survey import Host, Stack, Survey
 
 DEVICES = [
@@ -228,17 +226,6 @@ def test_the_examples_use_only_addresses_for_documentation() -> None:
 def test_the_cause_of_a_failed_verify_is_found_in_its_output() -> None:
     output = "ok: [a]\n\n=== Failed: tomcat (a, b) ====\nNo page\n  answers.\n\n=== Result: verify ====\nFAILED\n\n"
     assert playbooks.describe_failed_clusters(output) == "tomcat (a, b): No page answers."
-
-
-def test_a_change_that_no_client_has_watched_is_not_tested(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    run = Mock(**{"wait.return_value": True, "list_changes.return_value": {}, "list_hosts.return_value": ["a"]})
-    monkeypatch.setattr("plugins.plugin_utils.rehearsal.story.PlaybookRun", lambda *_arguments: run)
-    monkeypatch.setattr("os.setpriority", Mock())
-    sandbox = Mock(**{"settings.prepare": None})
-    story = Story(sandbox, make_survey(PAIR), tmp_path, tmp_path, ("main", tmp_path), tmp_path, [])
-    assert [step.title for step in story.play(only_runs=True) if step.verdict != "pass"] == [
-        "Change, while a client watches"
-    ]
 
 
 def test_a_twin_gets_the_shared_directory_of_the_file() -> None:

@@ -82,3 +82,20 @@ def test_a_revision_has_its_own_files_and_those_that_git_ignores(home: Path) -> 
     }
     with pytest.raises(LabError, match="no git revision main~7"):
         repository.copy_revision(root, "main~7", home / "other")
+
+
+def test_a_revision_says_whether_the_files_differ_from_their_commit(home: Path) -> None:
+    root = home / "infra"
+    write_files(root, "site.yml", text="old")
+    assert repository.read_revision(root) == {"commit": "", "subject": "", "is_modified": False}
+    git = ["git", "-C", root, "-c", "user.name=A", "-c", "user.email=a@example.org"]
+    for words in (["init", "--quiet"], ["add", "--all"], ["commit", "--quiet", "--message=Add the site"]):
+        subprocess.run([*git, *words], check=True)
+    commit = subprocess.check_output([*git, "rev-parse", "HEAD"], text=True).strip()
+    installed = "collections/ansible_collections/vendor/web/MANIFEST.json"
+    write_files(root, installed)
+    assert repository.read_revision(root) == {"commit": commit, "subject": "Add the site", "is_modified": False}
+    write_files(root, "site.yml", text="new")
+    assert [repository.read_revision(root, name)["is_modified"] for name in ("", "HEAD")] == [True, False]
+    repository.copy_revision(root, "HEAD", home / "copy")
+    assert list_files(home / "copy") == {"site.yml": "old", installed: ""}

@@ -22,6 +22,7 @@ LOCKS = {
     "pipeline/operations/lock.py": "umask 077",
     "plugins/plugin_utils/lab/images.py": "in the cache of root, on a machine for tests",
     "plugins/plugin_utils/lab/state.py": "on a machine for tests, and the wait has a limit",
+    "plugins/plugin_utils/rehearsal/kept.py": "mode 0600",
     "plugins/plugin_utils/runtime/locks.py": "in Ansible's private directory",
     "systems/keepalived/programs/cloud.py": "in a directory with mode 0700",
     "systems/redis_cluster/programs/handover/master.py": "only Redis can read the file, and the wait has a limit",

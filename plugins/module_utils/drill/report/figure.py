@@ -92,10 +92,10 @@ def list_outage_labels(probe: ProbeResult, window: Window) -> list[Label]:
     return labels
 
 
-def list_ticks(window: Window) -> list[Label]:
+def list_ticks(window: Window, zero: str = "fault") -> list[Label]:
     """Return the marks of the time axis. Every second one is hidden on a phone."""
     fault = window.locate(0)
-    labels = [Label(fault, "fault", "zero")] if window.contains(0) else []
+    labels = [Label(fault, zero, "zero")] if window.contains(0) else []
     for index, (at_us, text) in enumerate(compute_ticks(window)):
         at = window.locate(at_us)
         is_odd = index % 2 or abs(at - fault) < 0.2

@@ -10,7 +10,7 @@ from typing import Optional
 
 from ..analysis.measures import MEASURES
 from ..probe.spec import ADDRESS_KINDS, CLOSED_PORT
-from .types import EventResult, NotTried, ProbeResult, Report, Run
+from .types import PLAYBOOK, EventResult, NotTried, ProbeResult, Report, Run
 
 VERDICT_LABELS: Mapping[str, str] = {
     "pass": "within budget",
@@ -117,9 +117,28 @@ def format_headline(report: Report) -> str:
     steps = report.get("steps")
     if not steps:
         return _summarize_runs(report)
+    if "change" in report and report["change"]["is_taken_back"]:
+        return "The rehearsal has failed: the change did harm, and was taken back"
     if failed := [step["title"] for step in steps if step["verdict"] == "fail"]:
         return f"The rehearsal has failed: {', '.join(failed)}"
-    return f"The rehearsal has passed: {_summarize_runs(report) if report['runs'] else 'no drill was played'}"
+    drills = [run for run in report["runs"] if not is_playbook(run)]
+    parts = [_summarize_watch(report)] if "change" in report else []
+    parts += [_summarize_runs({**report, "runs": drills})] if drills else []
+    return f"The rehearsal has passed: {'; '.join(parts) or 'no drill was played'}"
+
+
+def is_playbook(run: Run) -> bool:
+    """Return whether a client has watched a playbook in this run, and no fault."""
+    return run["fault"]["kind"] == PLAYBOOK
+
+
+def _summarize_watch(report: Report) -> str:
+    outages_us = [find_longest_outage_us(run) for run in report["runs"] if is_playbook(run)]
+    if not outages_us:
+        return "no client has watched the change"
+    if not any(outages_us):
+        return "clients saw no outage"
+    return f"clients saw an outage of {format_seconds(max(outages_us) / 1000)}, within budget"
 
 
 def _summarize_runs(report: Report) -> str:

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .types import Run
+from .types import PLAYBOOK, Run
 
 SHORTEST_US = 240_000
 EVENT_MARGIN_US = 1_500_000
@@ -46,6 +46,8 @@ def get_full_window(run: Run) -> Window:
 
 def compute_focus_window(run: Run) -> Window:
     """Return the part of a run that has the fault, its outages and its events, with a margin on both sides."""
+    if run["fault"]["kind"] == PLAYBOOK:
+        return get_full_window(run)
     begin_us = end_us = 0
     for probe in run["probes"]:
         for outage in probe["outages"]:

@@ -7,6 +7,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from ...catalogue.wrapping import wrap_rows, wrap_text
+from .change import list_change_lines
 from .formatting import (
     explain_outage,
     find_longest_outage_us,
@@ -42,10 +43,13 @@ def render_text(report: Report) -> str:
     if "steps" not in report:
         return "\n".join([report["title"], "", *_list_fault_lines(report), "", headline, ""])
     steps = [[step["title"], format_verdict(step["verdict"]), step["detail"]] for step in report["steps"]]
-    parts = [headline, "", format_table(["STEP", "VERDICT", "DETAIL"], steps), ""]
+    parts = [headline, ""]
+    parts += [*list_change_lines(report["change"]), ""] if "change" in report else []
+    parts += [format_table(["STEP", "VERDICT", "DETAIL"], steps), ""]
     parts += [*_list_fault_lines(report), ""] if report["runs"] else []
     differences = [wrap_text(f"  - {text}") for text in report["differences"]]
-    return "\n".join([*parts, "How the twin differs from production:", *differences, ""])
+    parts += ["How the twin differs from production:", *differences, ""] if differences else []
+    return "\n".join(parts)
 
 
 def _list_fault_lines(report: Report) -> list[str]:

@@ -11,6 +11,9 @@ from typing import Literal, Optional, TypedDict
 
 from ..analysis.verdict import Verdict
 
+#: The kind of the fault in a run that breaks nothing, and watches a playbook. Its events are tasks.
+PLAYBOOK = "playbook"
+
 
 class OutageResult(TypedDict):
     """See ``analysis.outages.Outage``."""
@@ -155,7 +158,51 @@ class StepResult(TypedDict):
     detail: str
 
 
+class Revision(TypedDict):
+    """One state of the user's files. Outside of git, ``commit`` and ``subject`` are empty."""
+
+    commit: str
+    subject: str
+    #: whether the files differ from that commit
+    is_modified: bool
+
+
+class Section(TypedDict):
+    """What a role has printed below one heading, such as ``Plan: keepalived``."""
+
+    title: str
+    text: str
+
+
+class Diff(TypedDict):
+    """One difference, as Ansible prints it, and all hosts that have it."""
+
+    hosts: list[str]
+    text: str
+
+
+class ChangedTask(TypedDict):
+    """All runs of a task with this name."""
+
+    name: str
+    hosts: list[str]
+    diffs: list[Diff]
+
+
+class Change(TypedDict):
+    """What a playbook has done to a twin that was running."""
+
+    before: Revision
+    after: Revision
+    #: the playbook, with its options
+    command: str
+    plans: list[Section]
+    tasks: list[ChangedTask]
+    is_taken_back: bool
+
+
 class _RehearsalKeys(TypedDict, total=False):
+    change: Change
     steps: list[StepResult]
     #: how the twin differs from production
     differences: list[str]

@@ -1,0 +1,192 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Runs one playbook on a kept twin, with the present files of its repository."""
+
+from __future__ import annotations
+
+import re
+import shlex
+import tempfile
+import time
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+
+from ..lab import Lab, agent_process
+from ..lab.errors import LabError, log_progress
+from ..lab.identity import Identity
+from . import kept, limits, report, repository, survey
+from .clients import Client, plan_clients
+from .controller import Controller, format_drill_option
+from .isolation import check_isolation
+from .kept import KeptTwin
+from .repository import Repository
+from .sandbox import Sandbox
+from .step import Step
+from .survey import Survey
+from .watch import start_watch
+from .workspace import load_settings, make_copy, open_workspace
+
+#: They have a client of their own, and refuse ``--limit``.
+_DRILLS = ("steadfast.ha.drill", "steadfast.ha.gameday")
+
+
+@dataclass(frozen=True)
+class Options:
+    """See ``rehearse run --help``."""
+
+    twin: str | None
+    report_dir: Path
+    playbook: str
+    limit: str
+    extra_vars: Sequence[str]
+    check: bool
+    #: the other options of ansible-playbook
+    others: Sequence[str]
+
+    @property
+    def variables(self) -> list[str]:
+        """The options that set variables."""
+        return [f"--extra-vars={text}" for text in self.extra_vars]
+
+    def describe(self, playbook: str) -> str:
+        """Return the command for the report. The values of variables are left out: they may be secret."""
+        names = [
+            name for text in self.extra_vars for name in re.findall(r"(?:^|\s)([A-Za-z_]\w*)=", text)[:1] or ["..."]
+        ]
+        limit = ["--limit", self.limit] if self.limit else []
+        words = shlex.join([playbook, *limit, *(["--check"] if self.check else []), *self.others])
+        return " ".join([words, *(f"-e {name}" for name in names)])
+
+
+def run_playbook(options: Options) -> bool:
+    """Return whether the playbook and its clients have passed. Raises LabError if it cannot start."""
+    identity = kept.choose_twin(options.twin, Path.cwd())[0]
+    with kept.use_twin(identity) as lock:
+        # The last command may have changed the record, or removed the twin.
+        record = kept.choose_twin(identity.lab, Path.cwd())[1]
+        with open_workspace(identity.lab) as directory:
+            is_passed, needs_clients = _run_in(directory, identity, record, options)
+        if needs_clients:
+            kept.plan_clients_later(identity, lock)
+    return is_passed
+
+
+def _run_in(directory: Path, identity: Identity, record: KeptTwin, options: Options) -> tuple[bool, bool]:
+    """Return whether it has passed, and whether the clients have to be planned again."""
+    logs = options.report_dir / "logs"
+    files = record.repository
+    playbook = _find_playbook(options.playbook, files)
+    log_progress(f"running {files.name_file(playbook)} on the twin {identity.lab}, with a copy of {files.root}")
+    lab = _wake_up(identity, record)
+    sandbox = Sandbox(directory, files, load_settings(files), record.key)
+    sandbox.secrets = record.secrets
+    revision = repository.read_revision(files.root)
+    copy = make_copy(files, None, directory / "present")
+    # Before the sandbox gets a network, as in a whole rehearsal.
+    inventory = survey.read_inventory(sandbox, copy, "inventory", logs, options.variables)
+    inventory = survey.select_hosts(inventory, sandbox.settings.leave_out)
+    check_hosts(inventory, record)
+    sandbox.secrets = sorted({*record.secrets, *inventory.secrets})
+    record.connect(sandbox, lab)
+    isolation = check_isolation(sandbox, copy, lab, record.controller, logs / "isolation.log")
+
+    controller = Controller(sandbox, logs, inventory.left_out, limits.list_replacements(inventory))
+    step = Step(f"Run of {files.name_file(playbook)}")
+    with start_watch(controller, kept.get_files(identity), () if playbook in _DRILLS else record.clients) as watch:
+        watch.wait_until_served()
+        for gap in watch.gaps:
+            log_progress(gap)
+        started = time.monotonic()
+        watch.play(step, "run", copy, _list_arguments(controller, inventory, playbook, options), shows_output=True)
+        step.seconds = round(time.monotonic() - started, 1)
+
+    differences = [*record.differences, *report.list_run_differences(controller)]
+    about = {"steadfast.ha": inventory.collection, "kept twin": identity.lab}
+    result = report.build_report(files.inventory, [Step("Isolation", detail=isolation), step], differences, about)
+    if not (step.has_drills or playbook in _DRILLS):
+        result = report.add_change(result, step, record.revision, revision, options.describe(files.name_file(playbook)))
+        if step.is_in_force and step.tasks and not options.check:
+            former = {client.stack.title: client for client in record.clients}
+            clients = [replace(former.get(stack.title, Client(stack)), stack=stack) for stack in inventory.stacks]
+            record = replace(record, revision=revision, left_out=inventory.left_out, secrets=sandbox.secrets)
+            kept.save_twin(identity, replace(record, clients=clients), copy)
+    report.publish_report(options.report_dir, result, is_short=True)
+    has_changed = bool(step.tasks or step.has_drills) and not options.check
+    return result["verdict"] != "fail", has_changed or bool(watch.gaps)
+
+
+def _find_playbook(word: str, files: Repository) -> str:
+    """Return an absolute path, or the name of a collection's playbook. Raises LabError."""
+    path = repository.expand_path(word, Path.cwd()).resolve()
+    if path.is_file() and path.is_relative_to(files.root):
+        return str(path)
+    if path.is_file():
+        raise LabError(f"{path} is not in {files.root}, and the twin sees only these files. Move the playbook there")
+    if re.fullmatch(r"\w+(\.\w+){2,}", word) and not word.endswith((".yml", ".yaml")):
+        return word
+    raise LabError(f"the playbook {path} does not exist. Name a file, or a playbook such as steadfast.ha.maintain")
+
+
+def _wake_up(identity: Identity, record: KeptTwin) -> Lab:
+    """Return the lab, with all machines on. Raises LabError if it has stopped."""
+    lab = Lab.open(identity.lab, identity.root)
+    if not is_running(lab, record):
+        raise LabError(
+            f"the twin {identity.lab} has stopped, as it does when this machine boots. Remove it, and rehearse again "
+            f"with --keep: {kept.format_command('remove', identity.lab)}"
+        )
+    agent_process.ensure_running(identity)
+    for host, node in record.nodes.items():
+        if lab.power_state(node) == "off":
+            log_progress(f"{host} is off: switching it on")
+            lab.power_on(node)
+    return lab
+
+
+def is_running(lab: Lab, record: KeptTwin) -> bool:
+    """Return whether a twin still has its network."""
+    return lab.fabric.exists() and lab.power_state(record.controller) == "on"
+
+
+def check_hosts(inventory: Survey, record: KeptTwin) -> None:
+    """Raise LabError unless the twin has each host of the inventory, and no role needs a part of this machine."""
+    limits.check_devices(inventory.hosts)
+    if new := [
+        f"{host.name} ({host.target})" for host in inventory.hosts if record.targets.get(host.name) != host.target
+    ]:
+        raise LabError(f"the twin has no machine for {', '.join(new)}. For other hosts or addresses, rehearse again")
+
+
+def _list_arguments(controller: Controller, inventory: Survey, playbook: str, options: Options) -> list[str]:
+    """The user's variables come after ours, so that they can choose another target."""
+    arguments = [
+        playbook,
+        format_drill_option(),
+        *([] if playbook == controller.playbook else controller.list_inventories()),
+    ]
+    if playbook not in _DRILLS or options.limit:
+        arguments += controller.list_limit(options.limit)
+    elif inventory.left_out:
+        arguments.append("--extra-vars=target=" + ",".join(node for stack in inventory.stacks for node in stack.nodes))
+    return [*arguments, *options.variables, *(["--check"] if options.check else []), *options.others]
+
+
+def plan_next_clients(identity: Identity) -> None:
+    """Record how clients ask the clusters as they run now. The caller holds the lock. Raises LabError.
+
+    A drill refuses to plan while a cluster is not healthy, as after a drain. Then its last client stays.
+    """
+    record = kept.choose_twin(identity.lab, Path.cwd())[1]
+    files = record.repository
+    with open_workspace(identity.lab) as directory, tempfile.TemporaryDirectory(dir=directory) as logs:
+        sandbox = Sandbox(directory, files, load_settings(files), record.key)
+        sandbox.secrets = record.secrets
+        lab = Lab.open(identity.lab, identity.root)
+        record.connect(sandbox, lab)
+        copy = kept.get_files(identity)
+        check_isolation(sandbox, copy, lab, record.controller, Path(logs, "isolation.log"))
+        controller = Controller(sandbox, Path(logs), record.left_out, {})
+        planned = plan_clients(controller, copy, [client.stack for client in record.clients])
+        clients = [new if new.plan or not old.plan else old for old, new in zip(record.clients, planned)]
+        kept.save_twin(identity, replace(record, clients=clients))

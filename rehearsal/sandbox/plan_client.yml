@@ -1,0 +1,34 @@
+---
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# Finds out how a drill would ask one cluster, and writes that to rehearsal_client_file, for watch.py.
+- name: Plan the client that watches a change
+  hosts: localhost
+  gather_facts: false
+  tasks:
+    - name: Plan a drill, to learn its probes
+      ansible.builtin.import_role:
+        name: steadfast.ha.drill
+        rolespec_validate: false
+      check_mode: true
+
+    - name: Find the passwords and certificates that the probes need
+      rehearsal_watch:
+      register: watch_needs
+      no_log: true
+
+    - name: Read them
+      ansible.builtin.slurp:
+        src: "{{ item.path }}"
+      delegate_to: "{{ item.node }}"
+      become: true
+      loop: "{{ watch_needs.files_to_read }}"
+      register: watch_files
+      no_log: true
+
+    - name: Write down the probes and their budgets
+      rehearsal_watch:
+        files: "{{ watch_files.results }}"
+        dest: "{{ rehearsal_client_file }}"
+      no_log: true

@@ -1,0 +1,153 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The record of a kept twin, and the commands that use it, up to the first container."""
+
+from __future__ import annotations
+
+import json
+import os
+import subprocess
+import sys
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+from unittest.mock import Mock
+
+import pytest
+
+from plugins.plugin_utils.lab import LabError, host
+from plugins.plugin_utils.lab.identity import COLLECTION, Identity
+from plugins.plugin_utils.rehearsal import again, cli, kept
+from plugins.plugin_utils.rehearsal.clients import Client
+from plugins.plugin_utils.rehearsal.controller import Controller
+from plugins.plugin_utils.rehearsal.repository import Repository
+from plugins.plugin_utils.rehearsal.sandbox import PROGRAMS
+from plugins.plugin_utils.rehearsal.survey import Host, Stack, Survey
+
+
+@pytest.fixture
+def root(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    monkeypatch.setenv("STEADFAST_ROOT", str(tmp_path))
+    return tmp_path
+
+
+def make_record(directory: Path) -> kept.KeptTwin:
+    return kept.KeptTwin(
+        repository=Repository(directory, directory / "inventory.yml", None),
+        created_ns=1,
+        nodes={"a": "a"},
+        targets={"a": "192.0.2.11"},
+        controller="controller",
+        names={},
+        differences=["Containers"],
+        key="private",
+        power="{}",
+        revision={"commit": "", "subject": "", "is_modified": False},
+        left_out=[],
+        secrets=["stand-in-1"],
+        clients=[Client(Stack("keepalived", "keepalived", ["a"]), "{}")],
+    )
+
+
+def keep(root: Path, name: str, repository: str) -> Identity:
+    identity = Identity(root, name)
+    identity.directory.mkdir(parents=True)
+    kept.save_twin(identity, make_record(root / repository))
+    return identity
+
+
+def test_the_record_returns_as_it_was_and_is_private(root: Path) -> None:
+    identity = keep(root, "rehearsal-1", "infra")
+    assert kept.load_twin(identity) == make_record(root / "infra")
+    path = identity.directory / "kept" / "twin.json"
+    assert (path.stat().st_mode & 0o777, path.parent.stat().st_mode & 0o777) == (0o600, 0o700)
+    path.write_text(json.dumps({"format": 2}))
+    with pytest.raises(OSError, match="newer version"):
+        kept.load_twin(identity)
+    path.write_text("{")
+    with pytest.raises(LabError, match="remove rehearsal-1"):
+        kept.load_twin(identity)
+
+
+def test_the_twin_is_that_of_the_repository_or_the_only_one(root: Path) -> None:
+    with pytest.raises(LabError, match="--keep"):
+        kept.choose_twin(None, root)
+    shop = keep(root, "rehearsal-1", "shop")
+    assert kept.choose_twin(None, root)[0] == shop
+    mail = keep(root, "rehearsal-2", "mail")
+    assert kept.choose_twin(None, root / "mail" / "roles")[0] == mail
+    assert kept.choose_twin("rehearsal-1", root / "mail")[0] == shop
+    with pytest.raises(LabError, match="--twin rehearsal-1 or --twin rehearsal-2"):
+        kept.choose_twin(None, root)
+    with pytest.raises(LabError, match="no kept twin"):
+        kept.choose_twin("../rehearsal-1", root)
+
+
+def test_a_new_twin_never_takes_the_name_of_a_kept_one(root: Path) -> None:
+    assert keep(root, kept.name_new_twin().lab, "shop") != kept.name_new_twin()
+
+
+def test_one_command_at_a_time_uses_a_twin(root: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    identity = keep(root, "rehearsal-1", "shop")
+    monkeypatch.setattr(kept, "_WAIT_SECONDS", 0)
+    with kept.use_twin(identity):
+        assert kept.is_in_use(identity)
+        with pytest.raises(LabError, match="still uses"), kept.use_twin(identity):
+            pass
+    assert not kept.is_in_use(identity)
+
+
+@pytest.mark.parametrize(
+    ("name", "target", "variables", "message"),
+    [
+        ("b", "192.0.2.12", {}, "no machine for b"),
+        ("a", "192.0.2.99", {}, "no machine for a"),
+        ("a", "192.0.2.11", {"pacemaker_sbd_enabled": True}, "SBD would reset this machine"),
+    ],
+)
+def test_an_edit_that_the_twin_cannot_take_is_refused(name: str, target: str, variables: Any, message: str) -> None:
+    inventory = Survey([Host(name, [], [], target, "ssh", [22], [""], variables, [])], [], "")
+    with pytest.raises(LabError, match=message):
+        again.check_hosts(inventory, make_record(Path("/infra")))
+
+
+def test_options_go_to_ansible_and_no_value_of_a_variable_into_the_report() -> None:
+    options = cli.parse_run(["site.yml", "--tags", "config", "-e", "password=secret", "-vv", "-l", "web", "-e", "{}"])
+    assert (options.playbook, options.others) == ("site.yml", ["--tags", "config", "-vv"])
+    assert options.describe("site.yml") == "site.yml --limit web --tags config -vv -e password -e ..."
+
+
+@pytest.mark.parametrize("words", [[], ["--tags", "config", "site.yml"], ["site.yml", "-i", "production.yml"]])
+def test_a_wrong_command_ends_with_2(words: list[str], capsys: pytest.CaptureFixture[str]) -> None:
+    with pytest.raises(SystemExit, match="2"):
+        cli.parse_run(words)
+    assert "error:" in capsys.readouterr().err
+
+
+def test_the_limit_of_a_user_never_brings_back_a_host_that_is_left_out(tmp_path: Path) -> None:
+    controller = Controller(Mock(), tmp_path, ["backup1"], {})
+    assert controller.list_limit("web") == ["--limit=web,!backup1"]
+    assert replace(controller, left_out=[]).list_limit() == []
+
+
+def test_what_the_machine_lacks_is_named_with_its_command(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("os.geteuid", lambda: 0)
+    monkeypatch.setattr("shutil.which", lambda name: name not in ("bwrap", "podman", "docker"))
+    with pytest.raises(LabError, match=r"sudo apt-get install --no-install-recommends bubblewrap .*podman$"):
+        host.check_host(PROGRAMS)
+
+
+def test_the_command_takes_the_ansible_in_the_path_or_says_that_there_is_none(tmp_path: Path) -> None:
+    (tmp_path / "rehearse").symlink_to(COLLECTION / "rehearsal" / "rehearse")
+    program = tmp_path / "ansible-playbook"
+    version = f"echo '  python version = 3.11.2 (main, Jan 1 2025) [GCC 12.2.0] ({sys.executable})'"
+    results = []
+    for script in (version, "exit 127"):
+        program.write_text(f"#!/bin/sh\n{script}\n")
+        program.chmod(0o755)
+        environment = {"PATH": f"{tmp_path}:{os.defpath}"}
+        command = [tmp_path / "rehearse", "--help"]
+        results.append(subprocess.run(command, env=environment, capture_output=True, text=True, check=False))
+    assert [result.returncode for result in results] == [0, 2]
+    assert "rehearse run PLAYBOOK" in results[0].stdout
+    assert "Install ansible-core" in results[1].stderr
