@@ -115,7 +115,8 @@ def test_a_pull_request_is_rehearsed(runner: Runner) -> None:
     for name, content in files.items():
         runner.run(f"echo {shlex.quote(yaml.safe_dump(content))} >{name}", "site")
     runner.run("git add . && git -c user.name=a -c user.email=a@invalid commit --quiet --message=base", "site")
-    runner.run_job("examples/site/.github/workflows/rehearse.yml", "rehearse", "", BASE="HEAD")
+    source = {"STEADFAST_URL": "file:///home/runner/origin.git", "STEADFAST_VERSION": "HEAD"}
+    runner.run_job("examples/site/.github/workflows/rehearse.yml", "rehearse", "site", BASE="HEAD", **source)
     assert "The rehearsal has passed" in runner.run("cat /tmp/summary")
 
 

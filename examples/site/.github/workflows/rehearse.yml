@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Rehearses each pull request: builds its base on a twin, runs the change while a client watches, and plays the drills.
-# Its commands ran on a stand-in for Ubuntu. It has never run on GitHub. See docs/rehearse.md of steadfast.ha.
+# It has never run on GitHub. See docs/rehearse.md of steadfast.ha.
 
 name: Rehearse
 
@@ -17,21 +17,22 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     steps:
-      # With its history, for FROM.
+      # With its history, for --from.
       - uses: actions/checkout@v4
-        with: {path: site, fetch-depth: 0, persist-credentials: false}
+        with: {fetch-depth: 0, persist-credentials: false}
 
-      # Set these two variables in the settings of your repository: where you have steadfast.ha, and its tag.
-      - uses: actions/checkout@v4
-        with:
-          repository: ${{ vars.STEADFAST_REPOSITORY }}
-          ref: ${{ vars.STEADFAST_VERSION }}
-          path: steadfast.ha
-          persist-credentials: false
-
-      - uses: actions/setup-python@v5
-        with:
-          python-version-file: steadfast.ha/.python-version
+      # Set these two variables in the settings of your repository: the git URL of steadfast.ha, and its tag.
+      - name: Install Ansible, the collection, and what a twin needs
+        env:
+          STEADFAST_URL: ${{ vars.STEADFAST_URL }}
+          STEADFAST_VERSION: ${{ vars.STEADFAST_VERSION }}
+        run: |
+          sudo apt-get update
+          sudo apt-get install --yes --no-install-recommends bubblewrap debian-archive-keyring mmdebstrap nftables podman runc
+          python3 -m venv ~/ansible
+          . ~/ansible/bin/activate
+          pip install ansible-core
+          ansible-galaxy collection install --collections-path collections "git+$STEADFAST_URL,$STEADFAST_VERSION"
 
       # Podman does not guess the registry of a short name.
       - name: Download the image of the machines
@@ -41,13 +42,15 @@ jobs:
       - name: Rehearse the change
         env:
           BASE: ${{ github.event.pull_request.base.sha }}
-        run: >-
-          make -C steadfast.ha rehearse INVENTORY="$PWD/site/inventory" PLAYBOOK="$PWD/site/site.yml" FROM="$BASE" IMAGE=debian:12
+        run: |
+          . ~/ansible/bin/activate
+          collections/ansible_collections/steadfast/ha/rehearsal/rehearse \
+            --inventory inventory --playbook site.yml --from "$BASE" --image debian:12
 
       - name: Show the report
-        if: ${{ !cancelled() && hashFiles('steadfast.ha/build/rehearsal/report.md') != '' }}
-        run: cat steadfast.ha/build/rehearsal/report.md >> "$GITHUB_STEP_SUMMARY"
+        if: ${{ !cancelled() && hashFiles('rehearsal-report/report.md') != '' }}
+        run: cat rehearsal-report/report.md >> "$GITHUB_STEP_SUMMARY"
 
       - uses: actions/upload-artifact@v4
         if: ${{ !cancelled() }}
-        with: {name: rehearsal, path: steadfast.ha/build/rehearsal}
+        with: {name: rehearsal, path: rehearsal-report}
