@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each test writes a repository as a user has it, and runs the script behind ``make rehearse`` on it.
+"""Each test writes a repository as a user has it, and runs the command of the installed artefact on it.
 
 The report and the logs of each stay in ``build/rehearsals``.
 """
@@ -10,6 +10,7 @@ from __future__ import annotations
 import json
 import re
 import subprocess
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
@@ -25,6 +26,8 @@ class Site:
 
     directory: Path
     report_directory: Path
+    program: Path = HERE / "rehearse"
+    inventory: str = "inventory.yml"
     #: of the last rehearsal
     output: str = ""
 
@@ -56,15 +59,26 @@ class Site:
     def start(self, *options: str, **variables: str) -> subprocess.Popen[str]:
         """Start a rehearsal with more environment variables. It has the playbook ``site.yml``, if there is one."""
         playbook = ["--playbook=site.yml"] if (self.directory / "site.yml").exists() else []
-        command = [HERE / "rehearse", "--inventory=inventory.yml", *playbook, f"--report-dir={self.report_directory}"]
+        words = [f"--inventory={self.inventory}", *playbook, f"--report-dir={self.report_directory}", *options]
+        return self._start_command(words, variables)
+
+    def call(self, *words: str) -> int:
+        """Return the exit code of a command that may leave a twin behind."""
+        with self._start_command(words, {}) as process:
+            self.output = process.communicate()[0]
+        print(self.output)
+        assert "Traceback" not in self.output
+        return process.returncode
+
+    def _start_command(self, words: Sequence[str], variables: Mapping[str, str]) -> subprocess.Popen[str]:
         return subprocess.Popen(
             [
                 "env",
                 "--default-signal=INT",
                 "--unset=ANSIBLE_CALLBACK_PLUGINS",  # The other tests get help by a callback.
                 *(f"{name}={value}" for name, value in variables.items()),
-                *command,
-                *options,
+                self.program,
+                *words,
             ],
             cwd=self.directory,
             stdout=subprocess.PIPE,

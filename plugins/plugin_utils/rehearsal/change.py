@@ -16,6 +16,11 @@ _PLAN = re.compile(
     r"(?ms)^=== ((?:Plan|Way back): [^\n]*?)[ =]*\n(.*?)"
     r"(?=^(?:=== |TASK \[|RUNNING HANDLER \[|PLAY |\[WARNING\]|(?:ok|changed|fatal|failed|skipping): \[)|\Z)"
 )
+#: The names of hosts, and then lines of diffs and notes about files. A long note is wrapped.
+_NOTE = r"(?:new: |# |/)(?:.{90,}\n(?!new: |# |/|--- |\S+(?:, \S+)*:\n|node  ))*.*\n"
+_DIFFS_OF_HOSTS = re.compile(rf"(\S+(?:,\s\S+)*):\n(?=--- |new: |# |/)((?:[-+ \\].*\n|@@ .*\n|{_NOTE})+)")
+#: too long for a sentence
+_LOG_LINES = re.compile(r"(?m)^From the log of .*:\n(?:    .*\n)*")
 #: How the last message of a role begins if a step has done harm
 _HARM = re.compile(r"(?s)\b(?:NOT TAKEN BACK|TAKEN BACK|KEPT): .*")
 #: A template is rendered into a directory that differs for each host.
@@ -35,12 +40,21 @@ class Effect:
 
 def list_plans(output: str) -> list[Section]:
     """Return each plan that a role has printed."""
-    return [{"title": title, "text": text.rstrip()} for title, text in _PLAN.findall(output)]
+    return [_split_plan(title, text) for title, text in _PLAN.findall(output)]
+
+
+def _split_plan(title: str, text: str) -> Section:
+    """With ``--diff``, a plan begins with the diffs of ``format_diffs``."""
+    diffs = []
+    while match := _DIFFS_OF_HOSTS.match(text):
+        diffs.append(Diff(hosts=re.split(r",\s", match[1]), text=match[2].rstrip("\n")))
+        text = text[match.end() :]
+    return {"title": title, "text": text.strip("\n"), "diffs": diffs}
 
 
 def find_harm(failures: Sequence[Any]) -> str:
     """Return what a role has said about a step that did harm, or ''. A play may have rescued or ignored that."""
-    messages = (" ".join(event["message"].split()) for event in failures)
+    messages = (" ".join(_LOG_LINES.sub("", event["message"]).split()) for event in failures)
     return next((match[0] for message in messages if (match := _HARM.search(message))), "")
 
 

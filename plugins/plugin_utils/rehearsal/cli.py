@@ -173,7 +173,8 @@ def main(words: Sequence[str]) -> int:
         return FAILED if action() is False else PASSED
     except (LabError, OSError) as error:
         subject = "The rehearsal could not start" if report_directory else "Error"
-        print(f"{subject}: {str(error).rstrip('.')}.", file=sys.stderr)
+        # No full stop: many messages end with a command.
+        print(f"{subject}: {error}", file=sys.stderr)
         return COULD_NOT_START
     except KeyboardInterrupt:
         print("The rehearsal was interrupted.", file=sys.stderr)

@@ -183,6 +183,11 @@ def use_twin(identity: Identity) -> Iterator[int]:
 def remove_twin(identity: Identity) -> None:
     """Remove a twin with all that it has kept. The caller holds its lock."""
     lifecycle.down(identity)
+    remove_lock(identity)
+
+
+def remove_lock(identity: Identity) -> None:
+    """Remove the lock of a twin that is gone, or was never built."""
     _get_lock_file(identity).unlink(missing_ok=True)
 
 

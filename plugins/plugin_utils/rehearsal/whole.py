@@ -49,10 +49,11 @@ def rehearse(options: Options) -> bool:
             if record := kept.load_twin(identity):
                 kept.plan_clients_later(identity, lock)
                 _print_next_commands(identity, record)
-            else:
-                if identity.directory.exists():
-                    log_progress("removing the twin")
+            elif identity.directory.exists():
+                log_progress("removing the twin")
                 kept.remove_twin(identity)
+            else:
+                kept.remove_lock(identity)
 
 
 def _rehearse_in(directory: Path, identity: Identity, options: Options) -> bool:

@@ -15,6 +15,9 @@ from unittest.mock import Mock
 import pytest
 import yaml
 
+from plugins.module_utils.catalogue.wrapping import wrap_text
+from plugins.module_utils.host.files import diff_texts
+from plugins.module_utils.pipeline.render.diffs import format_diffs
 from plugins.module_utils.pipeline.rendered_files import mask_secrets
 from plugins.plugin_utils.rehearsal import change, clients
 from plugins.plugin_utils.rehearsal.playbooks import PlaybookRun
@@ -120,9 +123,19 @@ def test_a_way_back_that_has_failed_is_not_called_taken_back() -> None:
 
 def test_the_plans_are_as_they_were_printed() -> None:
     assert change.list_plans(OUTPUT) == [
-        {"title": "Plan: keepalived", "text": "node  step\nweb2  restart"},
-        {"title": "Way back: keepalived (a, b)", "text": "web2  restore files"},
+        {"title": "Plan: keepalived", "text": "node  step\nweb2  restart", "diffs": []},
+        {"title": "Way back: keepalived (a, b)", "text": "web2  restore files", "diffs": []},
     ]
+
+
+def test_the_diffs_of_a_plan_are_apart_from_its_steps() -> None:
+    many = [f"web{number}.example.org" for number in range(12)]
+    diffs = {host: [diff_texts("/etc/a", "x:\n\nold\n", "x:\n\nnew\n")] for host in many}
+    diffs["b"] = [f"# moves {'a resource, ' * 20}\n", diff_texts("/etc/b.service", "", "# role steadfast.ha.x\n")]
+    steps = "Before this run, it is not healthy:\n- b is down\nnode  step\nb     restart"
+    [plan] = change.list_plans(f"=== Plan: a ===\n{wrap_text(format_diffs(diffs, (), is_verbose=False))}\n{steps}\n")
+    assert (plan["text"], [diff["hosts"] for diff in plan["diffs"]]) == (steps, [many, ["b"]])
+    assert plan["diffs"][0]["text"].endswith("-old\n+new")
 
 
 def test_hosts_share_a_diff_although_each_renders_into_another_directory() -> None:

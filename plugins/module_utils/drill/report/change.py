@@ -17,9 +17,9 @@ _ALL_DIFFS_CHARACTERS = 40_000
 
 
 class ShownDiff(NamedTuple):
-    """A diff of a task, cut to the size of a merge request."""
+    """A diff of a task or of a plan, cut to the size of a merge request."""
 
-    task: str
+    title: str
     hosts: Sequence[str]
     text: str
 
@@ -64,6 +64,7 @@ def select_diffs(change: Change) -> tuple[list[ShownDiff], int]:
     shown = []
     room = _ALL_DIFFS_CHARACTERS
     diffs = [(task["name"], diff) for task in change["tasks"] for diff in task["diffs"]]
+    diffs += [(plan["title"], diff) for plan in change["plans"] for diff in plan["diffs"]]
     for name, diff in diffs:
         lines = diff["text"].splitlines()
         rest = len(lines) - _LONGEST_DIFF_LINES

@@ -9,7 +9,7 @@ import re
 #: An underscore within a word is no emphasis.
 _MARKUP = re.compile(r"[\\`*\[\]|~$]|(?<![^\W_])_|_(?![^\W_])")
 #: Forges find these in the rendered text, so no backslash helps: @name, #1, !1, %1, &1, :smile:, and bare links.
-_REFERENCE = re.compile(r"[@#!%](?=\w)|&amp;(?=\d)|:(?=//|[a-z_+-][\w+-]*:)|\bwww(?=\.)")
+_REFERENCE = re.compile(r"[@#!%](?=\w)|&amp;(?=\d)|:(?=//)|(?<![\w:]):(?=[\w+-]+:)|\bwww(?=\.)")
 _WORD_JOINER = "&#8288;"
 
 

@@ -167,18 +167,19 @@ class Revision(TypedDict):
     is_modified: bool
 
 
+class Diff(TypedDict):
+    """One difference, as Ansible or a plan prints it, and all hosts that have it."""
+
+    hosts: list[str]
+    text: str
+
+
 class Section(TypedDict):
     """What a role has printed below one heading, such as ``Plan: keepalived``."""
 
     title: str
     text: str
-
-
-class Diff(TypedDict):
-    """One difference, as Ansible prints it, and all hosts that have it."""
-
-    hosts: list[str]
-    text: str
+    diffs: list[Diff]
 
 
 class ChangedTask(TypedDict):

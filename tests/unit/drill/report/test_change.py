@@ -47,7 +47,7 @@ def report(make_run: Make, make_report: Make) -> Any:
             "before": {"commit": "1" * 40, "subject": "Add the shop", "is_modified": False},
             "after": {"commit": "2" * 40, "subject": "Tune it", "is_modified": True},
             "command": "site.yml",
-            "plans": [{"title": "Plan: keepalived", "text": "node  step\nb     reload"}],
+            "plans": [{"title": "Plan: keepalived", "text": "node  step\nb     reload", "diffs": [diff]}],
             "tasks": [
                 {"name": "Write the site", "hosts": ["a", "b"], "diffs": [diff]},
                 {"name": "Reload", "hosts": ["b"], "diffs": []},
@@ -70,7 +70,7 @@ def test_one_screen_has_verdict_commits_clients_plan_tasks_and_drills(report: An
         "From 1111111111 Add the shop",
         "To 2222222222 Tune it, with edits that are not committed",
     ]
-    assert {"✅ keepalived (a, b): no outage", "b     reload", "Write the site: a, b", "Reload: b"} <= set(lines)
+    assert {"✅ keepalived (a, b): no outage", "b     reload", "Write the site, on a, b", "Reload, on b"} <= set(lines)
     assert [line for line in lines if "Drill 3" in line] == ["✅ Drill 3: 500 ms (budget 0.650 s)"]
     assert len(lines) <= 24
     assert "+new" not in lines
@@ -115,7 +115,7 @@ def test_a_users_text_stays_text(report: Any, text: str) -> None:
     change["tasks"][0]["name"] = change["before"]["subject"] = report["runs"][1]["title"] = text
     change["plans"][0]["text"] = report["steps"][0]["detail"] = report["differences"][0] = text
     assert list_tags() == tags
-    assert f"{text}: a, b" in [line.replace("\N{WORD JOINER}", "") for line in list_open_lines(report)]
+    assert f"{text}, on a, b" in [line.replace("\N{WORD JOINER}", "") for line in list_open_lines(report)]
     assert not escape_text(text).startswith("/")
 
 
