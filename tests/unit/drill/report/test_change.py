@@ -76,6 +76,12 @@ def test_one_screen_has_verdict_commits_clients_plan_tasks_and_drills(report: An
     assert "+new" not in lines
 
 
+def test_what_the_drills_have_not_tried_is_never_folded(report: Any) -> None:
+    checks = {"vip": "The health check was not tried: name the unit."}
+    report["runs"][1]["not_tried"] = {"cluster": "keepalived", "checks": checks, "faults": ["a reboot"]}
+    assert f"Not tried: {checks['vip']} Faults that were not tried: a reboot." in list_open_lines(report)
+
+
 def test_a_large_change_is_folded_and_fits_into_a_comment(report: Any) -> None:
     diff = {"hosts": ["a"], "text": "+a line of a file\n" * 1000}
     report["change"]["tasks"] = [{"name": f"Task {number}", "hosts": ["a"], "diffs": [diff]} for number in range(100)]
