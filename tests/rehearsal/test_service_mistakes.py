@@ -26,7 +26,9 @@ def drill(example: Example) -> tuple[int, str, dict[str, Any]]:
     """Return the exit code, the output in one line, and the runs by their titles."""
     directory = example.directory / "build/drill"
     shutil.rmtree(directory, ignore_errors=True)
-    code, output = example.run_playbook("steadfast.ha.drill", "-e", "drill_confirm=yes")
+    code, output = example.run_playbook(
+        "steadfast.ha.drill", "-e", "drill_confirm=yes drill_baseline_ms=500 drill_steady_ms=1500"
+    )
     runs = json.loads((directory / "report.json").read_text(encoding="utf-8"))["runs"]
     return code, " ".join(output.split()), {run["title"]: run for run in runs}
 
