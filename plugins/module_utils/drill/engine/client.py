@@ -31,6 +31,8 @@ _TRY_TIMEOUT_S = 4
 _BASELINE_TIMEOUT_S = 30
 #: seconds that the probes last longer if the user's playbook rebuilds a node
 _REJOIN_S = 600
+#: One run tests the client with all probes.
+_MOST_OTHER_VIPS = MAX_PROBES // 2
 #: These kinds write. Before the drill is confirmed, they only open a connection.
 _WRITING_KINDS = ("redis", "session", "elasticsearch", "elasticsearch_master", "elasticsearch_health")
 
@@ -78,7 +80,7 @@ def _list_other_probes(machine: Machine) -> dict[str, ProbeOptions]:
         if isinstance(profile, Profile) and profile.watched is not None:
             for probe in [entry for entry in profile.probes if entry["kind"] not in ADDRESS_KINDS][:1]:
                 probes[vip] = {**probe, "name": f"{probe['name']}-at-{vip.replace(':', '-')}"}
-    return dict(list(probes.items())[: MAX_PROBES // 2])
+    return dict(list(probes.items())[:_MOST_OTHER_VIPS])
 
 
 def find_services(machine: Machine) -> dict[str, Service]:
@@ -96,8 +98,10 @@ def find_services(machine: Machine) -> dict[str, Service]:
         probe = _list_other_probes(machine).get(vip)
         if not isinstance(profile, Profile):
             services[vip] = Service(vip, obstacle=profile or f"the probes ask another address. {alone}")
-        elif not is_first and profile.holder == machine.client:
-            services[vip] = Service(vip, obstacle=f"its holder is the client. {alone}")
+        elif not is_first and machine.client in (profile.holder, *profile.standbys):
+            services[vip] = Service(vip, obstacle=f"the client can become its holder. {alone}")
+        elif not (is_first or probe) and profile.watched is not None and profile.service_probes:
+            services[vip] = Service(vip, obstacle=f"one series asks at most {_MOST_OTHER_VIPS} more VIPs. {alone}")
         elif probe and probe["name"] in machine.dropped_probes:
             problem = machine.dropped_probes[probe["name"]]
             services[vip] = Service(vip, obstacle=f"{problem}. Use another client: -e drill_client=HOST")
@@ -341,6 +345,9 @@ def _compute_timeout_s(machine: Machine) -> float:
     spare_s = settings.steady_ms / 1000 + 15
     if planned.restarts_unit and not (settings.budgets or planned.step.get("budgets")):
         return min(settings.timeout_seconds, spare_s)
+    if planned.bound is None and "vip" in machine.queue[0]:
+        # Before the auto-heal timer: its end of the outage would look like the work of a check.
+        return max(planned.max_seconds - spare_s, spare_s)
     if planned.bound is None:
         return settings.timeout_seconds
     return 2 * max(planned.watch_s, planned.bound.outage_ms / 1000) + spare_s

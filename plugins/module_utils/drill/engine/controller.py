@@ -22,7 +22,14 @@ from .names import find_missing_names
 from .series import add_drills, format_title, suggest_word
 from .services import NO_REQUEST, Service, build_service_drills, explain_failure
 from .state import Machine, Measurement, Phase
-from .steps import PlannedStep, describe_other_systems, find_data_risk, has_local_standby, plan_steps
+from .steps import (
+    PlannedStep,
+    describe_other_systems,
+    find_data_risk,
+    has_local_standby,
+    list_outage_budgets,
+    plan_steps,
+)
 from .types import Assess, DrillError, Reply, Request
 
 _GOOD = ("pass", "measured", "untested")
@@ -255,14 +262,12 @@ def _describe_steps_left(machine: Machine) -> str:
 
 
 def _describe_effect(planned: PlannedStep) -> str:
-    outages = [
-        budget["outage_ms"] for budget in planned.budgets.values() if isinstance(budget, dict) and "outage_ms" in budget
-    ]
+    outages = list_outage_budgets(planned.budgets)
     if not outages and planned.restarts_unit:
         return f"not known: the cluster does not watch {planned.restarts_unit}. The drill starts it again afterwards"
     if not outages:
         return "not known; there is no budget"
-    longest_ms = max(map(float, outages))
+    longest_ms = max(outages)
     if not longest_ms or (planned.bound and not planned.cause):
         return "nothing" if longest_ms <= NO_OUTAGE.outage_ms else f"nothing (budget {format_seconds(longest_ms)})"
     return f"no answer for up to {format_seconds(longest_ms)}: {planned.cause if planned.bound else 'your budget'}"

@@ -10,12 +10,11 @@ from collections.abc import Mapping, Sequence
 from ..probe.spec import KINDS, ProbeOptions
 from .types import Settings
 
-#: These begin each attempt on time, however many are open, and each makes a server or a new process work.
-_OVERLAPPING_KINDS = ("http", "command")
+#: These kinds begin each attempt on time, however many are open. Kind -> its interval, in times of the fastest answer.
+#: An attempt of a command is mostly processor time: for the process, and for a login at the server.
+_FACTORS = {"http": 2, "command": 5}
 #: the interval while the time of an answer is not known yet
 TRIAL_INTERVAL_MS = 1000
-#: The service and the client rest at least as long as they work for the probe.
-_TIMES_THE_LATENCY = 2
 
 
 def get_interval_ms(probe: ProbeOptions) -> float:
@@ -25,7 +24,7 @@ def get_interval_ms(probe: ProbeOptions) -> float:
 
 def is_paced(settings: Settings, probe: ProbeOptions) -> bool:
     """Return whether the drill chooses the interval of a probe. One that the user has set stays."""
-    return probe["kind"] in _OVERLAPPING_KINDS and not (settings.probes and probe.get("interval_ms"))
+    return probe["kind"] in _FACTORS and not (settings.probes and probe.get("interval_ms"))
 
 
 def choose_intervals(
@@ -34,7 +33,7 @@ def choose_intervals(
     """Return name -> interval for the probes whose answers are too slow for their usual one."""
     intervals = {}
     for probe in probes:
-        needed_ms = 10.0 * math.ceil(_TIMES_THE_LATENCY * latencies_ms.get(probe["name"], 0) / 10)
+        needed_ms = 10.0 * math.ceil(_FACTORS.get(probe["kind"], 0) * latencies_ms.get(probe["name"], 0) / 10)
         if is_paced(settings, probe) and needed_ms > get_interval_ms(probe):
             intervals[probe["name"]] = needed_ms
     return intervals

@@ -139,6 +139,8 @@ def plan_steps(
         )
         if not is_derived:
             seconds = max(seconds, _DEFAULT_S if is_healed else _UNTIL_RETURN_S)
+        if effect is Effect.SERVICE:
+            seconds = max(seconds, _SPARE_S + max(list_outage_budgets(budgets), default=0) / 1000)
         if cluster.profile and step["fault"] in ("service_stop", "service_start"):
             options.update(_build_start_options(cluster.profile, options.get("unit", "")))
         cleanup = _build_cleanup_command(cluster.profile, effect)
@@ -173,6 +175,11 @@ def plan_steps(
         if is_last:
             break
     return planned
+
+
+def list_outage_budgets(budgets: Budgets) -> list[float]:
+    """Return the milliseconds that each probe of a planned step may lose, if it has such a limit."""
+    return [float(entry["outage_ms"]) for entry in budgets.values() if isinstance(entry, dict) and "outage_ms" in entry]
 
 
 def find_data_risk(planned: PlannedStep, cluster: DrillCluster) -> str:

@@ -190,7 +190,7 @@ def test_a_slow_page_is_asked_seldom_and_its_budget_allows_for_that() -> None:
     assert [budget["outage_ms"] for budget in site.list_reports()[0]["budgets"].values()] == [200, 800]
 
 
-@pytest.mark.parametrize(("own", "interval"), [({}, 160), ({"interval_ms": 50}, 50)])
+@pytest.mark.parametrize(("own", "interval"), [({}, 400), ({"interval_ms": 50}, 50)])
 def test_a_command_is_timed_only_in_a_confirmed_drill_and_may_lose_no_write(own: Any, interval: int) -> None:
     probe = {"name": "rows", "kind": "command", "command": ["write"], "read_command": ["read"], **own}
     site = Site(latencies_ms={"rows": 80})
@@ -199,3 +199,11 @@ def test_a_command_is_timed_only_in_a_confirmed_drill_and_may_lose_no_write(own:
     site.play(probes=[probe], client="n3")
     assert site.list_probes("started")[0][0]["interval_ms"] == interval
     assert site.list_reports()[0]["budgets"]["rows"]["lost_writes"] == 0
+
+
+def test_with_a_generous_budget_the_auto_heal_timer_does_not_pass_for_a_check() -> None:
+    site = Site()
+    site.play(budgets={"*": 90_000})
+    [stop] = [fault for fault in site.list_faults() if fault["id"] == "t-4"]
+    [collect] = [entry.probe for _host, entry in site.requests if entry.probe and entry.probe["run_id"] == "t-4"][1:]
+    assert 90 < collect["timeout"] < stop["max_seconds"] - 15
