@@ -13,7 +13,6 @@ plugin_routing:
     drill_probe: {action_plugin: steadfast.ha.hide_arguments}
     elasticsearch_step: {action_plugin: steadfast.ha.hide_arguments}
     heartbeat_step: {action_plugin: steadfast.ha.hide_arguments}
-    keepalived_step: {action_plugin: steadfast.ha.hide_arguments}
     node_apply: {action_plugin: steadfast.ha.hide_arguments}
     node_files: {action_plugin: steadfast.ha.hide_arguments}
     pacemaker_step: {action_plugin: steadfast.ha.hide_arguments}

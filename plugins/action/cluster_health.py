@@ -4,7 +4,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import ClassVar
@@ -17,17 +16,18 @@ from ..module_utils.pipeline.planning.baseline import HEALTHY, identify_finding,
 from ..module_utils.pipeline.planning.policy import list_acceptable, list_notes, list_warnings
 from ..module_utils.pipeline.planning.vips import qualify_summary
 from ..module_utils.pipeline.refusal import Verdict
-from ..module_utils.pipeline.types import AnyCluster, build_nodes
+from ..module_utils.pipeline.types import AnyCluster, Arguments, build_nodes
 from ..module_utils.pipeline.variables.options import Option
 from ..plugin_utils.runtime.output import INHERITED_OUTAGE, print_warning
 from ..plugin_utils.steps.clients import collect_clients
 from ..plugin_utils.steps.cluster import check_acceptance, collect_cluster
+from ..plugin_utils.steps.passes import run_for_each_stage
 from ..plugin_utils.steps.results import CLIENT, HEALTH, PLAN, STATE, HealthResult
 from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.variables.resolve import to_builtin
 
 #: Nodes are read one after the other, and an address may just be moving. So a disagreement is checked again.
 TRIES = 6
-PAUSE_S = 0.5
 #: Seconds after which the state of a node is out of date, because another node has waited for so long.
 STALE_S = 20
 
@@ -37,7 +37,14 @@ class ActionModule(StepAction):
     #: Both are for a playbook that has read one node by itself.
     options: ClassVar[Mapping[str, Option]] = {"system": {"type": "str"}, "state": {"type": "dict"}}
 
-    def run_step(self) -> HealthResult:
+    def run_step(self) -> Arguments:
+        return run_for_each_stage(self, ActionModule._judge_cluster)
+
+    def _judge_cluster(self) -> HealthResult:
+        last: HealthResult = to_builtin(HEALTH.get(self.task_vars))
+        # Only the clusters that have not settled were read again.
+        if "cluster_is_repeated" in self.task_vars and last["verdict"] != "again":
+            return last
         try:
             if self.is_verifying:
                 check_acceptance(self)
@@ -90,13 +97,11 @@ class ActionModule(StepAction):
 
     def _report_errors(self, cluster: AnyCluster, verdict: Verdict) -> HealthResult:
         problems = format_findings(verdict.errors)
-        last = HEALTH.get(self.task_vars)
-        tries = 1 + (int(last["tries"]) if last.get("verdict") == "again" else 0)
+        tries = 1 + (int(HEALTH.get(self.task_vars)["tries"]) if "cluster_is_repeated" in self.task_vars else 0)
         may_pass = {rule.name for rule in self.system.rules if "runtime" in rule.needs}
         # A node with problems of its own has already had its time to settle.
         has_settled = any(state["problems"] for state in cluster.states.values())
         if tries < TRIES and not has_settled and all(finding.rule in may_pass for finding in verdict.errors):
-            time.sleep(PAUSE_S)
             return {"verdict": "again", "tries": tries, "msg": "; ".join(problems)}
         if tries <= TRIES and _has_stale_state(cluster):
             return {"verdict": "again", "tries": TRIES, "wait": 0, "msg": "; ".join(problems)}

@@ -4,27 +4,25 @@
 
 from __future__ import annotations
 
-import getpass
-import os
-import time
 from typing import Any, Optional, TypedDict
 
-from ansible import constants
 from ansible.errors import AnsibleConnectionFailure, AnsibleError
 from ansible.plugins.action import ActionBase
 
-from ..module_utils.pipeline.operations.lock import DIRECTORY, Lock, parse_holder
-from ..plugin_utils.runtime.ansible_internals import get_command_option
+from ..module_utils.pipeline.operations.lock import parse_holder, parse_trace
 from ..plugin_utils.runtime.connection import watch_connection
-from ..plugin_utils.runtime.locks import find_lost_lock, is_kept, keep_lock, release_locks
+from ..plugin_utils.runtime.locks import build_lock, find_lost_lock, is_kept, keep_lock, release_locks
 from ..plugin_utils.runtime.output import print_warning
+from ..plugin_utils.steps.results import HOST
 
 
-class TaskResult(TypedDict):
+class TaskResult(TypedDict, total=False):
     """The result of one member."""
 
     #: why the run has to stop: this member or an earlier one has the lock of another run, or a lock is lost
     error: str
+    #: whether another run may have had the lock since this one has read the member
+    is_outdated: bool
 
 
 class ActionModule(ActionBase):
@@ -42,21 +40,20 @@ class ActionModule(ActionBase):
         host = str(self._task.delegate_to)
         if arguments["error"] or self._task.check_mode or is_kept(arguments["system"], host):
             return {"error": arguments["error"]}
-        run = f"{os.uname().nodename}:{constants.DEFAULT_LOCAL_TMP}"
-        directory = str(self._templar.template(task_vars.get("__cluster_lock_dir", DIRECTORY)))
-        lock = Lock(arguments["system"], run, _describe_holder(), directory)
+        lock = build_lock(self, arguments["system"], task_vars)
         try:
-            holder = parse_holder(self._run_command(lock.format_take()))
+            output = self._run_command(lock.format_take())
         except AnsibleConnectionFailure:
             return {"error": ""}
         except AnsibleError as error:
             print_warning(f"{host} has no lock against a second run: {error}")
             return {"error": ""}
-        if holder:
+        if holder := parse_holder(output):
             release_locks(arguments["hosts"])
-            return {"error": lock.format_refusal(holder, arguments["hosts"])}
+            return {"error": lock.format_refusal(holder, arguments["hosts"]), "is_outdated": True}
         keep_lock(lock, host, self._run_command)
-        return {"error": ""}
+        trace = HOST.collect(task_vars, [host]).get(host, {}).get("lock_trace")
+        return {"error": "", "is_outdated": "acquired" in output and trace not in (None, parse_trace(output))}
 
     def _run_command(self, command: str) -> str:
         """Return the output. Raises AnsibleError."""
@@ -65,13 +62,3 @@ class ActionModule(ActionBase):
         if result["rc"]:
             raise AnsibleError((result["stdout"].strip() or result["stderr"]).strip())
         return str(result["stdout"])
-
-
-def _describe_holder() -> str:
-    try:
-        user = os.environ.get("SUDO_USER") or getpass.getuser()
-    except (KeyError, OSError):
-        user = f"user {os.getuid()}"
-    playbooks = " ".join(map(os.path.basename, get_command_option("args") or ()))
-    since = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime())
-    return f"{user} on {os.uname().nodename} ({playbooks}, process {os.getppid()}) since {since}"

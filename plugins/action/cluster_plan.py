@@ -21,7 +21,7 @@ from ..module_utils.pipeline.planning.baseline import HEALTHY
 from ..module_utils.pipeline.planning.policy import list_warnings
 from ..module_utils.pipeline.refusal import RefusalError, format_refusal
 from ..module_utils.pipeline.rendered_files import mask_secrets
-from ..module_utils.pipeline.types import AnyCluster
+from ..module_utils.pipeline.types import AnyCluster, Arguments
 from ..plugin_utils.runtime.local_files import check_local_files
 from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.steps.checks import read_validations
@@ -31,6 +31,7 @@ from ..plugin_utils.steps.history import History, describe_changes, require_inst
 from ..plugin_utils.steps.lock import find_lock_error
 from ..plugin_utils.steps.other_clusters import read_other_clusters
 from ..plugin_utils.steps.partial_plan import check_batch
+from ..plugin_utils.steps.passes import run_for_each_stage
 from ..plugin_utils.steps.results import FILES, HOST, VALUES, FilesResult, PlanResult, hand_over_steps
 from ..plugin_utils.steps.run_plan import RunPlan
 from ..plugin_utils.steps.settings import CONSENTS, Settings, list_pending_chores
@@ -42,6 +43,7 @@ from ..plugin_utils.variables.resolve import to_builtin
 #: The keys that the task files read from every plan.
 _NOTHING_TO_DO = PlanResult(
     error="",
+    is_due=True,
     has_steps=False,
     installs=False,
     prepares=False,
@@ -54,12 +56,17 @@ _NOTHING_TO_DO = PlanResult(
     checkpoint_step="",
     baseline=HEALTHY,
 )
+#: With any of these, the task files have something to do.
+_WORK = ("has_steps", "installs", "prepares", "changes", "checks", "is_watched", "checkpoint_step")
 
 
 class ActionModule(StepAction):
     _requires_connection = False
 
-    def run_step(self) -> PlanResult:
+    def run_step(self) -> Arguments:
+        return run_for_each_stage(self, ActionModule._plan_cluster)
+
+    def _plan_cluster(self) -> PlanResult:
         self._secrets: list[str] = []
         self._history = History(self)
         result: PlanResult = {
@@ -121,11 +128,15 @@ class ActionModule(StepAction):
         run = RunPlan(self, cluster, decision, settings, self._history)
         require_install_tag(self, run.install_rows)
         watched = self._transaction.describe(cluster, settings.cluster, decision, has_work=run.has_work)
-        run.print(warnings, files, self._secrets)
-        return {
+        result: PlanResult = {
             **run.describe(has_postponed_checks=bool(postponed), is_watched=watched.get("is_watched", False)),
             **watched,
         }
+        result["is_due"] = any(result.get(key) for key in _WORK) or "health_command" in result.get("phases", ())
+        # Among other clusters, it is planned again in its turn.
+        if not (result["is_due"] and self.current_pass and self.stage and not self.stage["is_alone"]):
+            run.print(warnings, files, self._secrets)
+        return result
 
     def _collect_results(self, files: Mapping[str, FilesResult]) -> AnyCluster:
         """Return the results of all earlier steps. Raises ValidationError with the errors of the first that has any."""

@@ -5,17 +5,18 @@
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Mapping
+import functools
+from collections.abc import Callable, Mapping
 from functools import cached_property
 from typing import Any, ClassVar, Optional
 
 from ansible.errors import AnsibleError
 
 from ..module_utils.checkpoint.types import Difference
-from ..module_utils.health.installation import InstalledQuery
 from ..module_utils.node.addresses import list_ipv6_sources, list_other_sources
 from ..module_utils.node.host_firewall import MANAGERS
 from ..module_utils.node.params import PlayInput
+from ..module_utils.node.request import list_requested
 from ..module_utils.node.scope import SETTINGS
 from ..module_utils.pipeline.errors import ValidationError, raise_errors
 from ..module_utils.pipeline.refusal import list_messages
@@ -29,10 +30,10 @@ from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.steps import health_command, prerequisites
 from ..plugin_utils.steps.checks import NodeChecker
 from ..plugin_utils.steps.footprints import build_footprint
-from ..plugin_utils.steps.lock import find_lock_error
+from ..plugin_utils.steps.lock import find_lock_error, look_at_lock
 from ..plugin_utils.steps.results import HostResult, NodeResult
 from ..plugin_utils.steps.state import USUAL_PARTS, read_state
-from ..plugin_utils.steps.step import StepAction
+from ..plugin_utils.steps.step import StepAction, explain_failure
 from ..plugin_utils.steps.transaction import name_checkpoint
 from ..plugin_utils.variables.distributions import check_family, list_distribution_options
 from ..plugin_utils.variables.resolve import NODE_OPTIONS, load_options, resolve_variables, to_builtin
@@ -50,9 +51,12 @@ class ActionModule(StepAction):
             return self._read_other(str(self._task.delegate_to))
         if find_lock_error(self):
             return {"skipped": True}
+        looked = look_at_lock(self)
+        if looked.get("errors"):
+            return looked
         # A verb and verify change no settings, and neither does a repair or a migration.
         is_run = not self.is_verifying and {"__cluster_verb", "__cluster_keeps_settings"}.isdisjoint(self.task_vars)
-        return self._read_host(has_settings=is_run)
+        return {**looked, **self._read_host(has_settings=is_run)}
 
     def _read_other(self, host: str) -> HostResult:
         """Read a member that is not in the batch, with its own variables. It may be down, so this never fails."""
@@ -78,20 +82,44 @@ class ActionModule(StepAction):
             result["variables"] = self._variables
             result["accepted"] = list(self.request.acceptance.names)
             if has_settings:
-                result["node"] = self._read_settings()
-            result["params"] = self._parse_params(_opens_ports_for_first_start(result))
-            if has_settings and (installed := result["node"]["installed"]):
-                query = self._command_query
-                result["health_command"] = health_command.describe_host(self, query, installed, result["params"])
+                result.update(self._read_with_settings())
+            else:
+                result["params"] = self._parse_params(opens_ports=False)
         except ValidationError as error:
             return {**facts, "errors": list_messages(error)}
-        if self.arguments["parts"]:
+        if self.arguments["parts"] and not has_settings:
             result["state"] = self._read_state(result)
-            if result["state"].get("failed"):
-                return {**facts, **result["state"]}
-            if has_settings and (difference := self._compare_with_checkpoint(result)):
-                result["checkpoint"] = difference
+        if result.get("state", {}).get("failed"):
+            return {**facts, **result["state"]}
+        if has_settings and (difference := self._compare_with_checkpoint(result)):
+            result["checkpoint"] = difference
         return {**facts, **result}
+
+    def _read_with_settings(self) -> HostResult:
+        """Read the system and the prerequisites in one call. Raises ValidationError."""
+        # First, because the system's own checks have the better words for its variables.
+        params = self._parse_params(opens_ports=False)
+        node_variables = prerequisites.resolve_node_variables(self)
+        node_params = prerequisites.parse_node_params(self, node_variables, self._describe_needs())
+        command = health_command.build_query(self, self._variables)
+        requested = list_requested(node_params, self.stage["names"] if self.stage else ())
+        query = {"requested": requested, "system": self.system.name, "health_command": command}
+        state = read_state(self, params, self.arguments["parts"], {"prerequisites": query}, wait=0)
+        if state.get("failed"):
+            return {"state": {**state, "msg": explain_failure(state)}}
+        answer = state.pop("prerequisites")
+        started, ended = state["read_between"]
+        if "machine" in state:
+            # They were read first. The time that the rest has taken would hide a wrong clock.
+            ended = answer["now"] - state["machine"]["clock"][1]
+        node_state = prerequisites.parse_node_state(answer, started, ended)
+        node = NodeResult(variables=node_variables, params=node_params, state=node_state)
+        if _opens_ports_for_first_start(node):
+            params = self._parse_params(opens_ports=True)
+        result = HostResult(params=params, state=state, node=node)
+        if installed := to_builtin(answer.get("health_command")):
+            result["health_command"] = health_command.describe_host(self, command, installed, params)
+        return result
 
     @cached_property
     def _variables(self) -> Variables:
@@ -104,14 +132,13 @@ class ActionModule(StepAction):
         options = {**NODE_OPTIONS, **list_distribution_options(self._roles), **options}
         return resolve_variables(options, self.task_vars, self._templar.template)
 
-    @cached_property
-    def _command_query(self) -> InstalledQuery:
-        """Raises ValidationError."""
-        return health_command.build_query(self, self._variables)
-
     @property
     def _roles(self) -> list[str]:
         return [self.system.name, *self.system.other_roles]
+
+    @cached_property
+    def _read_node_file(self) -> Callable[[str], bytes]:
+        return functools.cache(functools.partial(read_node_file, self))
 
     def _parse_params(self, opens_ports: bool) -> Any:
         """Raises ValidationError."""
@@ -125,7 +152,7 @@ class ActionModule(StepAction):
                 "opens_ports_for_first_start": opens_ports,
             },
             group_names=to_builtin(self.task_vars["group_names"]),
-            read_node_file=lambda path: read_node_file(self, path),
+            read_node_file=self._read_node_file,
             read_local_file=self._read_local_file,
             request=self.request,
         )
@@ -144,15 +171,6 @@ class ActionModule(StepAction):
                 f"Run without --limit, or set {name}_group"
             )
         return list(map(str, self.task_vars["ansible_play_hosts_all"]))
-
-    def _read_settings(self) -> NodeResult:
-        """Raises ValidationError. The system's own checks have the better words for its variables."""
-        try:
-            node_variables = prerequisites.resolve_node_variables(self)
-            return prerequisites.read_node(self, node_variables, self._describe_needs(), self._command_query)
-        except ValidationError:
-            self._parse_params(opens_ports=False)
-            raise
 
     def _describe_needs(self) -> PlayInput:
         """Return what the system needs of this host. Raises ValidationError."""
@@ -198,10 +216,8 @@ class ActionModule(StepAction):
             return file.read()
 
 
-def _opens_ports_for_first_start(result: HostResult) -> bool:
+def _opens_ports_for_first_start(node: NodeResult) -> bool:
     """Then a system refuses a port in its files that its openings lack. A running daemon has shown that it is open."""
-    if "node" not in result:
-        return False
-    state = result["node"]["state"]
-    is_default = result["node"]["params"]["manage_firewall"] is None
+    state = node["state"]
+    is_default = node["params"]["manage_firewall"] is None
     return is_default and state["host_firewall"]["name"] in MANAGERS and not state["daemons"]

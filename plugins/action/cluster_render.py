@@ -13,6 +13,7 @@ from typing import Any
 
 from ..module_utils.catalogue.machine import build_query
 from ..module_utils.host.systemd import UnitReport
+from ..module_utils.info.role import Tests
 from ..module_utils.node.validate import CheckRequest
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.operations.verbs import WATCHED_VERBS
@@ -22,8 +23,8 @@ from ..module_utils.pipeline.rendered_files import RenderedFile, mask_secrets
 from ..module_utils.pipeline.types import CommonState, CommonValidation, Host
 from ..module_utils.trust.files import format_refusal
 from ..plugin_utils.steps import prerequisites
-from ..plugin_utils.steps.checks import NodeChecker
-from ..plugin_utils.steps.clients import ask_services
+from ..plugin_utils.steps.checks import NodeChecker, add_node_report, describe_node_check
+from ..plugin_utils.steps.clients import ask_services, list_own_endpoints
 from ..plugin_utils.steps.cluster import collect_others
 from ..plugin_utils.steps.footprints import build_footprint
 from ..plugin_utils.steps.results import HOST, VALUES, FilesResult
@@ -65,12 +66,17 @@ class ActionModule(StepAction):
     def _validate(self, checker: NodeChecker, host: Host[Any, Any, Any], rendered: FilesResult) -> FilesResult:
         """Let the node test the files. The validation shows no secret."""
         config = to_builtin(rendered["config"])
-        validation: CommonValidation = checker.run(f"{self.system.name}_step", config=config)["validation"]
-        request = self._describe_change(host, rendered, validation) if validation["is_pending"] else {}
-        report = checker.check_change(rendered.get("node"), request)
+        tests = Tests(config=config, endpoints=list_own_endpoints(self, self._read_states))
+        if "node" in rendered and (request := describe_node_check(self.host, rendered["node"])):
+            tests["check"] = request
+        results = checker.test(tests)
+        if "report" in results:
+            add_node_report(rendered["node"], results["report"])
+        validation: CommonValidation = results["validation"]
         machine = None
         missing_programs = []
-        if report:
+        if validation["is_pending"]:
+            report = checker.test({"check": self._describe_change(host, rendered, validation)})["report"]
             missing_programs = _add_unit_reports(rendered["units"], report["units"], validation)
             validation["errors"] += report["directory_errors"]
             if machine := report["machine"]:
@@ -84,7 +90,7 @@ class ActionModule(StepAction):
             "machine": machine,
             "missing_programs": missing_programs,
             "available_packages": checker.granted,
-            "answers": ask_services(self, self._read_states),
+            "answers": results["answers"],
         }
 
     def _read_states(self, hosts: Sequence[str]) -> dict[str, CommonState]:
@@ -95,7 +101,7 @@ class ActionModule(StepAction):
         self, host: Host[Any, Any, Any], rendered: FilesResult, validation: CommonValidation
     ) -> CheckRequest:
         config = to_builtin(rendered["config"])
-        request = CheckRequest(units={unit["path"]: unit["text"] for unit in rendered["units"]})
+        request = CheckRequest(host=self.host, units={unit["path"]: unit["text"] for unit in rendered["units"]})
         footprint = build_footprint(self.system, HOST.get(self.task_vars), config)
         if footprint.needs:
             request["system"] = self.system.name

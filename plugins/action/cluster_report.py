@@ -35,7 +35,9 @@ class ActionModule(StepAction):
         if may_go_on and (is_kept or "cluster_resumes" in self.task_vars):
             print_warning(message)
             return {"error": "", "checks": False, "outcome": "The change is kept, although it does harm."}
-        return {"error": message, "hosts": self.hosts}
+        if failure["decision"] == "unchanged":
+            return {"error": message, "hosts": self.hosts}
+        return {"error": message, "hosts": self.hosts, "failed_cluster": self.title}
 
     def _describe_ending(self) -> Ending:
         judged = to_builtin(JUDGE.get(self.task_vars))

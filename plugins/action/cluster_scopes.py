@@ -16,7 +16,7 @@ from ..module_utils.pipeline.inventory.scopes import Membership, Scope, find_sco
 from ..module_utils.pipeline.variables.options import Option
 from ..plugin_utils.runtime.inventory import open_inventory
 from ..plugin_utils.runtime.output import NOTHING_CHANGED
-from ..plugin_utils.steps.results import MEMBER, MemberResult, ScopesResult, Stage
+from ..plugin_utils.steps.results import MEMBER, MemberResult, Pass, ScopesResult, Stage
 from ..plugin_utils.steps.step import StepAction
 from ..plugin_utils.variables.resolve import load_options, to_builtin
 
@@ -49,7 +49,13 @@ class ActionModule(StepAction):
         if self.arguments["entry"] == "verb":
             scopes = self._select_for_verb(scopes)
         stages = [stage for scope in scopes for stage in self._list_stages(scope, results, len(scopes) > 1)]
-        return {"stages": stages, "salt": secrets.token_hex(16), "_ansible_no_log": self.is_hidden}
+        passes: dict[Pass, dict[str, int]] = {"plan": {}, "verify": {}}
+        for position, stage in enumerate(stages):
+            if stage["may_change"]:
+                passes["plan"].update(dict.fromkeys(stage["hosts"], position))
+            elif stage["is_verifying"] and not stage["error"]:
+                passes["verify"].update(dict.fromkeys(stage["hosts"], position))
+        return {"stages": stages, "passes": passes, "salt": secrets.token_hex(16), "_ansible_no_log": self.is_hidden}
 
     def _list_outside(self, running: Mapping[str, Membership]) -> list[Membership]:
         """Return the clusters of the other hosts. If the play overrides the inventory, they are not known."""
@@ -102,6 +108,7 @@ class ActionModule(StepAction):
             needs_lock=not (
                 entry == "verify" or is_partial or self.is_check_mode or "__maintain_stage" in self.task_vars
             ),
+            is_alone=not has_siblings,
         )
         if entry == "main" and self.tags == ["install", "verify"] and not (is_partial or scope["errors"]):
             return [stage, {**stage, "is_verifying": True, "may_change": False, "needs_lock": False}]

@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Mapping
 from typing import ClassVar
 
@@ -13,6 +14,9 @@ from ..plugin_utils.steps.results import HEALTH, HOST, PLAN
 from ..plugin_utils.steps.state import USUAL_PARTS, read_common_expectations, read_state
 from ..plugin_utils.steps.step import StepAction
 from ..plugin_utils.variables.resolve import to_builtin
+
+#: before a node is read again: an address may just be moving
+_PAUSE_S = 0.5
 
 
 class ActionModule(StepAction):
@@ -33,6 +37,8 @@ class ActionModule(StepAction):
             parts = list(USUAL_PARTS)
             expected = to_builtin(PLAN.get(self.task_vars)["expected"].get(self.host, {}))
             wait = self.read_variable(f"{self.system.name}_settle_timeout")
-        wait = HEALTH.get(self.task_vars).get("wait", wait)
+        if "cluster_is_repeated" in self.task_vars:
+            wait = HEALTH.get(self.task_vars).get("wait", wait)
+            time.sleep(_PAUSE_S)
         state = read_state(self, params, parts, {**expected, **read_common_expectations(self)}, wait)
         return state if state.get("failed") else {**state, "_ansible_no_log": self.is_hidden}

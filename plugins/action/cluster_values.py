@@ -10,8 +10,10 @@ from ..module_utils.node import values
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.operations.verbs import check_node
 from ..module_utils.pipeline.refusal import list_messages
+from ..module_utils.pipeline.types import Arguments
 from ..plugin_utils.steps.cluster import check_acceptance, collect_cluster, read_inventory
 from ..plugin_utils.steps.lock import find_lock_error
+from ..plugin_utils.steps.passes import run_for_each_stage
 from ..plugin_utils.steps.prerequisites import collect_nodes
 from ..plugin_utils.steps.results import ValuesResult
 from ..plugin_utils.steps.step import StepAction
@@ -20,8 +22,11 @@ from ..plugin_utils.steps.step import StepAction
 class ActionModule(StepAction):
     _requires_connection = False
 
-    def run_step(self) -> ValuesResult:
-        if find_lock_error(self):
+    def run_step(self) -> Arguments:
+        return run_for_each_stage(self, ActionModule._compute_values)
+
+    def _compute_values(self) -> ValuesResult:
+        if find_lock_error(self) or not self.read_variable("cluster_needs_values", True):
             return {"skipped": True}
         try:
             check_acceptance(self)  # First, so that its errors do not have the names of all hosts.

@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import contextlib
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import ClassVar
 
 from ansible.errors import AnsibleError
@@ -14,11 +15,11 @@ from ..module_utils.host.process import HostError
 from ..module_utils.node import scope
 from ..module_utils.node.layout import RECORD
 from ..module_utils.node.stored import parse_record
-from ..module_utils.node.types import State
 from ..module_utils.node.values import compute_values
 from ..module_utils.pipeline.errors import ValidationError
 from ..module_utils.pipeline.inventory.clusters import ROLES, list_members
 from ..module_utils.pipeline.refusal import list_messages
+from ..module_utils.pipeline.types import Arguments
 from ..module_utils.pipeline.variables.options import Option
 from ..module_utils.programs.stored import NewerFormatError
 from ..plugin_utils.runtime.inventory import open_inventory
@@ -27,6 +28,7 @@ from ..plugin_utils.steps import node_health, node_plan, prerequisites
 from ..plugin_utils.steps.checks import NodeChecker
 from ..plugin_utils.steps.cluster import raise_host_errors
 from ..plugin_utils.steps.member import enter_role
+from ..plugin_utils.steps.passes import run_for_each_stage
 from ..plugin_utils.steps.results import (
     HOST,
     MEMBER,
@@ -57,8 +59,8 @@ class ActionModule(StepAction):
         "strict": {"type": "bool", "default": False},
     }
 
-    def run_step(self) -> TaskResult | State:
-        steps: dict[str, Callable[[], TaskResult | State]] = {
+    def run_step(self) -> Arguments:
+        steps: dict[str, Callable[[], Arguments]] = {
             "chores": self._find_chores,
             "member": self._find_members,
             "read": self._read_host,
@@ -66,7 +68,9 @@ class ActionModule(StepAction):
             "render": self._render_changes,
             "plan": lambda: node_plan.plan_chores(self),
             "wait": lambda: node_health.wait_for_node(self, is_strict=self.arguments["strict"]),
-            "health": lambda: node_health.judge_nodes(self, is_strict=self.arguments["strict"]),
+            "health": lambda: run_for_each_stage(
+                self, partial(node_health.judge_nodes, is_strict=self.arguments["strict"])
+            ),
         }
         return steps[self.arguments["step"]]()
 
@@ -131,5 +135,5 @@ class ActionModule(StepAction):
             node = prerequisites.render_node(self, checker)
         except ValidationError as error:
             return {"errors": list_messages(error)}
-        checker.check_change(node, {})
+        checker.check_chores(node)
         return {"node": node, "available_packages": checker.granted, "errors": [], "_ansible_no_log": self.is_hidden}

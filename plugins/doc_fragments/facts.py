@@ -24,4 +24,12 @@ options:
     description: For the part V(files). Random text with which hosts can show that their secrets are equal.
     type: str
     default: ""
+  prerequisites:
+    description: Only for the roles. The options of M(steadfast.ha.node_info), whose result is then added.
+    type: dict
+    version_added: 4.0.0
+  tests:
+    description: Only for the roles. Rendered files and addresses to test. The results replace the state.
+    type: dict
+    version_added: 4.0.0
 """

@@ -117,10 +117,18 @@ from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader impo
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.host.limits import limit_time
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.info.role import ROLE_OPTIONS, answer_role
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.secrets import (
+    add_generated_password,
+)
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.validate import validate_config
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.config.service import Service
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.api import ApiError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import (
     LOGIN,
+    open_node,
     run_on_node,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import (
@@ -136,10 +144,19 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.storage import read_accounts
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.writes import find_new_write_error
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.rules import node as health
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import State
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.types import Config, State, Validation
 
 #: in addition to the option wait. A server can name any number of members and shards.
 LIMIT_SECONDS = 600
+
+
+def _validate_files(module: NodeModule, config: Config) -> Validation:
+    """Raises HostError and OSError."""
+    try:
+        node = open_node(module, config)
+        return validate_config(node, add_generated_password(config, node.service))
+    except (ValidationError, ApiError) as error:
+        raise HostError(str(error)) from None
 
 
 def main() -> None:
@@ -168,9 +185,11 @@ def main() -> None:
             "unreplicated_patterns": {"type": "list", "elements": "str", "default": []},
             "write_test": {"type": "bool", "default": False},
             **FACTS_OPTIONS,
+            **ROLE_OPTIONS,
         },
         supports_check_mode=True,
     )
+    additions = answer_role(module, lambda config: _validate_files(module, config))
 
     def read(node: LocalNode) -> State:
         password = node.password
@@ -193,7 +212,7 @@ def main() -> None:
         add_parts(state, Inspector.for_module(module.run_command, module.params["salt"]), parts, list_members(state))
         return state
 
-    run_on_node(module, read)
+    run_on_node(module, lambda node: {**read(node), **additions})
 
 
 if __name__ == "__main__":

@@ -2,24 +2,24 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module elasticsearch_step: validate or change the Elasticsearch node of this machine."""
+"""Module elasticsearch_step: change the Elasticsearch node of this machine."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: elasticsearch_step
-short_description: Validate or change an Elasticsearch node
+short_description: Change an Elasticsearch node
 version_added: 1.0.0
 description:
-  - Internal. The role C(elasticsearch) runs these steps. Only V(validate) runs in check mode.
+  - Internal. The role C(elasticsearch) runs these steps. In check mode, they are skipped.
 author: the steadfast.ha authors (@steadfast-ha)
 options:
   step:
     description: The step to run.
     type: str
-    choices: [validate, stage, test, stop, install, finish, leave, objects, revoke, repositories, generate,
+    choices: [stage, test, stop, install, finish, leave, objects, revoke, repositories, generate,
       secrets, certificates, password, restore_node, restore_objects, discard]
-    default: validate
+    required: true
   config: {description: "The result of the step render, or how to reach the node.", type: dict, required: true}
   arguments: {description: Arguments of the server until V(finish). For V(install)., type: str, default: ""}
   is_wiped: {description: Whether V(install) removes the data of the node., type: bool, default: false}
@@ -41,7 +41,6 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-validation: {description: See C(Validation) in C(types.py)., type: dict, returned: with step=validate}
 differing: {description: The objects that differed., type: list, elements: str, returned: with step=objects or revoke}
 secrets: {description: For the other nodes. The output does not show them., type: dict, returned: with step=generate}
 """
@@ -60,7 +59,6 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.objects import apply_objects
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.restore import restore_node
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change.validate import validate_config
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.config.generated import Secrets
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.arguments import run_on_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.local import LocalNode
@@ -82,11 +80,6 @@ class StepResult(TypedDict, total=False):
     secrets: Secrets
     #: makes the action hide_arguments hide this result
     has_secrets: bool
-
-
-def validate_files(module: NodeModule, node: LocalNode) -> StepResult:
-    """Compare the node with its rendered files."""
-    return {"validation": validate_config(node, module.params["config"])}
 
 
 def stage_files(module: NodeModule, node: LocalNode) -> StepResult:
@@ -205,7 +198,6 @@ def change_password(module: NodeModule, node: LocalNode) -> StepResult:
 
 
 STEPS: dict[str, Callable[[NodeModule, LocalNode], StepResult]] = {
-    "validate": validate_files,
     "stage": stage_files,
     "test": run_test_node,
     "stop": stop_node,
@@ -232,7 +224,7 @@ def main() -> None:
     """Run the module."""
     module = NodeModule(
         argument_spec={
-            "step": {"type": "str", "choices": [*STEPS, *WAY_BACK_STEPS], "default": "validate"},
+            "step": {"type": "str", "choices": [*STEPS, *WAY_BACK_STEPS], "required": True},
             # It contains secrets. meta/runtime.yml routes this module to the action hide_arguments.
             "config": {"type": "dict", "required": True},
             "arguments": {"type": "str", "default": ""},
@@ -249,11 +241,10 @@ def main() -> None:
         supports_check_mode=True,
     )
     step = module.params["step"]
-    if step != "validate":
-        if module.check_mode:
-            module.exit_json(skipped=True, msg="This step does not support check mode")
-        # The user of the node has to read the unpacked files.
-        os.umask(0o022)
+    if module.check_mode:
+        module.exit_json(skipped=True, msg="This step does not support check mode")
+    # The user of the node has to read the unpacked files.
+    os.umask(0o022)
 
     def run_step(node: LocalNode) -> StepResult:
         if step in WAY_BACK_STEPS:

@@ -193,12 +193,20 @@ from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.info.role import ROLE_OPTIONS, answer_role
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.validate import validate_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.read.members import list_members
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.read.state import (
     Installation,
     read_state,
 )
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.rules.node import Expected
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.types import Config, Validation
+
+
+def _validate_files(module: NodeModule, config: Config) -> Validation:
+    ask = functools.partial(send_request, runtime_directory=module.params["runtime_dir"])
+    return validate_node(module.run_command, ask, config, is_installed=not module.check_mode)
 
 
 def main() -> None:
@@ -215,9 +223,11 @@ def main() -> None:
             "configuration_hash": {"type": "str", "default": ""},
             "linux_ha": {"type": "bool", "default": False},
             **FACTS_OPTIONS,
+            **ROLE_OPTIONS,
         },
         supports_check_mode=True,
     )
+    additions = answer_role(module, functools.partial(_validate_files, module))
     arguments = module.params
     expected = Expected(arguments["absent"], arguments["groups"], arguments["configuration_hash"])
 
@@ -232,7 +242,7 @@ def main() -> None:
     except (HostError, OSError) as error:
         module.fail_json(msg=node.mask(str(error)))
     else:
-        module.exit_json(changed=False, **state)
+        module.exit_json(changed=False, **state, **additions)
 
 
 if __name__ == "__main__":

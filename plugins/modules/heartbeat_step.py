@@ -23,56 +23,39 @@ attributes:
 options:
   step:
     description:
-      - V(validate) checks the rendered files as C(hbctl check) does, and compares the node with them.
       - V(tools) installs or removes C(cl_status) and the other commands of Linux-HA.
       - V(hbctl) runs a command of C(hbctl).
     type: str
-    choices: [validate, tools, hbctl]
-    default: validate
+    choices: [tools, hbctl]
+    required: true
   config:
-    description:
-      - The result of M(steadfast.ha.cluster_render) for this node.
-      - For V(tools), only its key C(tools). For V(hbctl), C(argv).
+    description: For V(tools), the key C(tools) of the rendered files. For V(hbctl), C(argv).
     type: dict
     required: true
-  runtime_dir:
-    description: Directory of the daemon's control socket.
-    type: path
-    default: /run/heartbeat
 notes:
-  - Needs root. In check mode, services and programs need not be installed yet.
+  - Needs root.
 """
 
 EXAMPLES = r"""
-- name: Validate the rendered files on the node
+- name: Install the commands of Linux-HA
   steadfast.ha.heartbeat_step:
-    config: "{{ __cluster_files.config }}"
+    step: tools
+    config: "{{ __cluster_files.config.tools }}"
 """
 
 RETURN = r"""
-validation:
-  description: See C(Validation) in C(plugins/module_utils/systems/heartbeat/types.py).
-  type: dict
-  returned: for the step validate
+paths:
+  description: The commands that were installed or removed.
+  type: list
+  elements: str
+  returned: for the step tools
 """
 
 import os
 
-from ansible_collections.steadfast.ha.plugins.module_utils.daemon.control.client import send_request
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError, run_checked
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.tools import Tools
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.heartbeat.change.validate import validate_node
-
-
-def _validate_files(module: NodeModule) -> None:
-    validation = validate_node(
-        module.run_command,
-        lambda request: send_request(request, module.params["runtime_dir"]),
-        module.params["config"],
-        is_installed=not module.check_mode,
-    )
-    module.exit_json(changed=False, validation=validation)
 
 
 def _change_linux_ha_tools(module: NodeModule) -> None:
@@ -97,16 +80,15 @@ def _run_hbctl(module: NodeModule) -> None:
     module.exit_json(changed=True)
 
 
-_STEPS = {"hbctl": _run_hbctl, "validate": _validate_files, "tools": _change_linux_ha_tools}
+_STEPS = {"hbctl": _run_hbctl, "tools": _change_linux_ha_tools}
 
 
 def main() -> None:
     """Run the module."""
     module = NodeModule(
         argument_spec={
-            "step": {"type": "str", "choices": list(_STEPS), "default": "validate"},
+            "step": {"type": "str", "choices": list(_STEPS), "required": True},
             "config": {"type": "dict", "required": True},
-            "runtime_dir": {"type": "path", "default": "/run/heartbeat"},
         },
         supports_check_mode=True,
     )

@@ -278,6 +278,8 @@ from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader impo
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.info.role import ROLE_OPTIONS, answer_role
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.change.validate import validate_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.read.members import list_members
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.keepalived.read.state import Daemon, read_state
 
@@ -292,11 +294,13 @@ def main() -> None:
             "service_name": {"type": "str", "default": "keepalived"},
             "config_dir": {"type": "path", "default": "/etc/keepalived"},
             **FACTS_OPTIONS,
+            **ROLE_OPTIONS,
         },
         supports_check_mode=True,
     )
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
+    additions = answer_role(module, lambda config: validate_node(module.run_command, config, module.check_mode))
     params = module.params
     node = Inspector.for_module(module.run_command, params["salt"])
     daemon = Daemon(f"{params['service_name']}.service", params["config_dir"])
@@ -307,7 +311,7 @@ def main() -> None:
         add_parts(state, node, params["parts"], list_members(state))
     except (HostError, OSError) as error:
         module.fail_json(msg=node.mask(str(error)))
-    module.exit_json(changed=False, **state)
+    module.exit_json(changed=False, **state, **additions)
 
 
 if __name__ == "__main__":

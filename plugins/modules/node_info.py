@@ -53,10 +53,8 @@ time:
 """
 
 
-from ansible_collections.steadfast.ha.plugins.module_utils.health.installation import read_installed
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.node.state import read_state
-from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.record import check_version
+from ansible_collections.steadfast.ha.plugins.module_utils.info.prerequisites import read_prerequisites
 
 
 def main() -> None:
@@ -70,14 +68,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     with module.work_as_root():
-        if module.params["system"] is not None and (refusals := check_version(module.params["system"])):
-            module.exit_json(changed=False, refusals=refusals)
-        query = module.params["health_command"]
-        module.exit_json(
-            changed=False,
-            health_command=query and read_installed(query),
-            **read_state(module.run_in_english, module.params["requested"]),
-        )
+        module.exit_json(changed=False, **read_prerequisites(module, module.params))
 
 
 if __name__ == "__main__":

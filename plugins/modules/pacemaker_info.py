@@ -297,8 +297,10 @@ from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader impo
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.info.role import ROLE_OPTIONS, answer_role
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.types import select_keys
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change.validate import validate_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.cib.export import Export
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import (
     LAYOUT_OPTION,
@@ -329,11 +331,13 @@ def main() -> None:
             "export": {"type": "bool", "default": False},
             "layout": LAYOUT_OPTION,
             **FACTS_OPTIONS,
+            **ROLE_OPTIONS,
         },
         supports_check_mode=True,
     )
     params = module.params
     cli = make_cli(module)
+    additions = answer_role(module, lambda config: validate_node(cli, config, check_mode=module.check_mode))
 
     node = Inspector.for_module(module.run_command, params["salt"])
     parts = [*params["parts"], "slow"] if params["simulates_failover"] else params["parts"]
@@ -362,7 +366,7 @@ def main() -> None:
     except (ValidationError, HostError, OSError) as error:
         module.fail_json(msg=node.mask(str(error)))
     else:
-        module.exit_json(changed=False, **result)
+        module.exit_json(changed=False, **result, **additions)
 
 
 if __name__ == "__main__":

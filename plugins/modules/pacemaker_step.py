@@ -18,14 +18,13 @@ attributes:
   check_mode:
     description: Changes nothing.
     support: partial
-    details: Only the steps V(validate) and V(password) run.
+    details: Only the step V(password) runs.
   diff_mode:
     description: The plan shows the differences.
     support: none
 options:
   step:
     description:
-      - V(validate) runs C(corosync -t), C(crm_verify) and C(crm_simulate). For an upgrade, it updates package lists.
       - V(write) writes C(corosync.conf) and the key. While Pacemaker is stopped, it also renames nodes in the CIB.
       - V(keys) writes the keys of Pacemaker Remote and of C(fence_xvm).
       - V(stop) stops Pacemaker and corosync. V(reset) also disables them, and sets their files aside.
@@ -36,7 +35,6 @@ options:
       - V(undo) takes the saved pushes of the CIB back. V(rename) gives a stopped node the names of C(corosync.conf).
     type: str
     choices:
-      - validate
       - write
       - keys
       - stop
@@ -48,9 +46,9 @@ options:
       - note_maintenance
       - undo
       - rename
-    default: validate
+    required: true
   config:
-    description: For V(validate) and V(keys), the result of M(steadfast.ha.cluster_render). It contains secrets.
+    description: For V(keys), the result of M(steadfast.ha.cluster_render). It contains secrets.
     type: dict
   content:
     description: For V(write), the text of C(corosync.conf).
@@ -86,10 +84,6 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-validation:
-  description: See C(Validation) in C(plugins/module_utils/systems/pacemaker/types.py).
-  type: dict
-  returned: for the step validate
 uuids:
   description: The uuids of the new headers.
   type: list
@@ -119,7 +113,6 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.cha
     sbd_disks,
     undo,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.change.validate import validate_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.corosync.parser import ParseError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.config.layout import (
     LAYOUT_OPTION,
@@ -131,11 +124,6 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.pacemaker.rea
     CHECKPOINT,
     MAINTENANCE_ENTRY,
 )
-
-
-def _validate_config(module: NodeModule) -> None:
-    validation = validate_node(make_cli(module), module.params["config"], check_mode=module.check_mode)
-    module.exit_json(changed=False, validation=validation)
 
 
 def _write_corosync_files(module: NodeModule) -> None:
@@ -215,7 +203,6 @@ def _rename_nodes(module: NodeModule) -> None:
 
 
 _STEPS = {
-    "validate": _validate_config,
     "write": _write_corosync_files,
     "keys": _write_keys,
     "stop": _stop_cluster_services,
@@ -228,14 +215,13 @@ _STEPS = {
     "undo": _undo_pushes,
     "rename": _rename_nodes,
 }
-_STEPS_WITH_CHECK_MODE = ("validate", "password")
 
 
 def main() -> None:
     """Run the module."""
     module = NodeModule(
         argument_spec={
-            "step": {"type": "str", "choices": list(_STEPS), "default": "validate"},
+            "step": {"type": "str", "choices": list(_STEPS), "required": True},
             "config": {"type": "dict"},
             "content": {"type": "str"},
             "authkey": {"type": "str", "no_log": True},
@@ -248,7 +234,6 @@ def main() -> None:
             "layout": LAYOUT_OPTION,
         },
         required_if=[
-            ("step", "validate", ("config",)),
             ("step", "keys", ("config",)),
             ("step", "write", ("content", "authkey")),
             ("step", "password", ("user", "password")),
@@ -261,7 +246,7 @@ def main() -> None:
     )
     module.params["layout"] = complete_layout(module.params["layout"])
     step = module.params["step"]
-    if module.check_mode and step not in _STEPS_WITH_CHECK_MODE:
+    if module.check_mode and step != "password":
         module.exit_json(skipped=True, msg=f"The step {step} does not run in check mode.")
     try:
         _STEPS[step](module)

@@ -238,7 +238,9 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection impor
 from ansible_collections.steadfast.ha.plugins.module_utils.host.limits import limit_time
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError, poll
+from ansible_collections.steadfast.ha.plugins.module_utils.info.role import ROLE_OPTIONS, answer_role
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.validate import validate_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.arguments import (
     CONNECTION_OPTIONS,
     NODES_OPTION,
@@ -274,10 +276,12 @@ def main() -> None:
             "brief": {"type": "bool", "default": False},
             "fail_on_problems": {"type": "bool", "default": False},
             **FACTS_OPTIONS,
+            **ROLE_OPTIONS,
         },
         mutually_exclusive=[("password", "password_file")],
         supports_check_mode=True,
     )
+    additions = answer_role(module, lambda config: validate_node(module.run_command, config))
     params = module.params
     params["write_test"] = params["write_test"] and not module.check_mode
     try:
@@ -297,7 +301,7 @@ def main() -> None:
         module.fail_json(msg="\n".join(state["problems"]), problems=state["problems"])
     if params["brief"] and state["cluster"]:
         state["cluster"] = shorten_report(state["cluster"])
-    module.exit_json(changed=False, **state)
+    module.exit_json(changed=False, **state, **additions)
 
 
 if __name__ == "__main__":

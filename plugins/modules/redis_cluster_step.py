@@ -2,25 +2,25 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 # GNU General Public License v3.0+ (see LICENSE or https://www.gnu.org/licenses/gpl-3.0.txt)
-"""Module redis_cluster_step: validate or change the Redis or Valkey instances of a node."""
+"""Module redis_cluster_step: change the Redis or Valkey instances of a node."""
 
 from __future__ import annotations
 
 DOCUMENTATION = r"""
 module: redis_cluster_step
-short_description: Validate or change the Redis or Valkey instances of a node
+short_description: Change the Redis or Valkey instances of a node
 version_added: 0.1.0
 description:
-  - Internal. The role C(redis_cluster) runs these steps. In check mode, all but V(validate) are skipped.
+  - Internal. The role C(redis_cluster) runs these steps. In check mode, they are skipped.
 author: the steadfast.ha authors (@steadfast-ha)
 options:
   step:
     description: The step to run.
     type: str
     choices:
-      [validate, try, apply, restart, retire, snapshot, copy_data, take_over, switch_tls, restore_settings, promote,
+      [try, apply, restart, retire, snapshot, copy_data, take_over, switch_tls, restore_settings, promote,
        restart_former]
-    default: validate
+    required: true
   config: {description: The result of the step render. A way back has only its C(layout)., type: dict, required: true}
   ports: {description: The instances to change., type: list, elements: int, default: []}
   actions: {description: The planned action for each port. For V(apply)., type: dict, default: {}}
@@ -41,7 +41,6 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-validation: {description: See C(Validation) in C(types.py)., type: dict, returned: with step=validate}
 snapshots: {description: A copy for each port that the caller removes., type: dict, returned: with step=snapshot}
 stays: {description: What was not taken back., type: list, elements: str, returned: with step=restore_settings}
 """
@@ -50,13 +49,12 @@ from collections.abc import Callable
 from typing import Optional
 
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
-from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError
+from ansible_collections.steadfast.ha.plugins.module_utils.host.process import HostError
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change import apply
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.instance import change, undo
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.instance.sandbox import (
     ConfigRejected,
 )
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.change.validate import validate_node
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.local import LocalInstance
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.redis_cluster.read.resp import CommandError
 
@@ -140,16 +138,6 @@ CHANGE_STEPS: dict[str, Callable[[NodeModule, LocalInstance], Optional[str]]] = 
 }
 
 
-def validate_files(module: NodeModule) -> None:
-    """Test the rendered files of this node, and end the module with the result."""
-    try:
-        module.exit_json(changed=False, validation=validate_node(module.run_command, module.params["config"]))
-    except PermissionError as error:
-        module.fail_json(msg=f"{error}. {NEEDS_ROOT}")
-    except (HostError, OSError) as error:
-        module.fail_json(msg=str(error))
-
-
 def restore_settings(module: NodeModule) -> None:
     """Give the running instances the settings that they had before the change, and end the module."""
     params = module.params
@@ -188,7 +176,7 @@ def main() -> None:
     """Run the module."""
     module = NodeModule(
         argument_spec={
-            "step": {"type": "str", "choices": ["validate", "restore_settings", *CHANGE_STEPS], "default": "validate"},
+            "step": {"type": "str", "choices": ["restore_settings", *CHANGE_STEPS], "required": True},
             "config": {"type": "dict", "required": True},
             "ports": {"type": "list", "elements": "int", "default": []},
             "actions": {"type": "dict", "default": {}},
@@ -201,9 +189,7 @@ def main() -> None:
         },
         supports_check_mode=True,
     )
-    if module.params["step"] == "validate":
-        validate_files(module)
-    elif module.check_mode:
+    if module.check_mode:
         module.exit_json(skipped=True, msg="This step does not support check mode")
     elif module.params["step"] == "restore_settings":
         restore_settings(module)

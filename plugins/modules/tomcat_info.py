@@ -119,7 +119,9 @@ from ansible_collections.steadfast.ha.plugins.module_utils.catalogue.reader impo
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import NEEDS_ROOT, HostError, poll
+from ansible_collections.steadfast.ha.plugins.module_utils.info.role import ROLE_OPTIONS, answer_role
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError
+from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.validate import validate
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.config.catalina.types import (
     DEFAULT_SERVICE_NAME,
 )
@@ -146,11 +148,13 @@ def main() -> None:
             "paths": {"type": "list", "elements": "str", "default": []},
             "layout": {"type": "dict", "default": {}},
             **FACTS_OPTIONS,
+            **ROLE_OPTIONS,
         },
         supports_check_mode=True,
     )
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
+    additions = answer_role(module, lambda config: validate(module.run_command, config))
     salt = module.params["salt"]
     try:
         query = Query(
@@ -174,7 +178,7 @@ def main() -> None:
         add_parts(state, Inspector.for_module(module.run_command, salt), query.parts, list_members(state))
     except (ValidationError, HostError, OSError) as error:
         module.fail_json(msg=str(error))
-    module.exit_json(changed=False, **state)
+    module.exit_json(changed=False, **state, **additions)
 
 
 if __name__ == "__main__":

@@ -15,21 +15,20 @@ description:
 author: the steadfast.ha authors (@steadfast-ha)
 attributes:
   check_mode:
-    description: Only the step V(validate) runs in check mode.
-    support: partial
-    details: The other steps are skipped.
+    description: All steps are skipped.
+    support: none
   diff_mode:
-    description: The step V(validate) returns the differences in RV(validation).
+    description: The plan shows the differences.
     support: none
 options:
   step:
     description: The step to run.
     type: str
-    choices: [validate, store, load_apache, reload_apache, wait_members, restart, remove, restore_apache,
+    choices: [store, load_apache, reload_apache, wait_members, restart, remove, restore_apache,
       restore_instances]
-    default: validate
+    required: true
   config:
-    description: The result of M(steadfast.ha.cluster_render). Steps other than V(validate) get only their part.
+    description: The part of the result of M(steadfast.ha.cluster_render) that the step needs.
     type: dict
   files_index:
     description: For V(load_apache), which files of a rolling change to load. V(0) means the final ones.
@@ -75,10 +74,6 @@ EXAMPLES = r"""
 """
 
 RETURN = r"""
-validation:
-  description: What has to be installed, reloaded or restarted, and why the files would not work.
-  type: dict
-  returned: for the step V(validate)
 failure:
   description: Why the restart failed, or empty. The task does not fail, so that the balancers can be changed first.
   type: str
@@ -94,7 +89,6 @@ from ansible_collections.steadfast.ha.plugins.module_utils.host.process import H
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.catalina import service
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.mod_jk.restore import restore_apache
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.mod_jk.service import Apache
-from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.change.validate import validate
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.config.catalina.types import (
     DEFAULT_SERVICE_NAME,
 )
@@ -102,11 +96,6 @@ from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.s
     DEFAULT_RECORD_FILE,
     read_record,
 )
-
-
-def validate_files(module: NodeModule) -> None:
-    """Compare the node with the rendered files, and test those that differ."""
-    module.exit_json(changed=False, validation=validate(module.run_command, module.params["config"]))
 
 
 def store_archive(module: NodeModule) -> None:
@@ -183,7 +172,6 @@ def take_instances_back(module: NodeModule) -> None:
 
 
 STEPS = {
-    "validate": validate_files,
     "store": store_archive,
     "load_apache": load_apache,
     "reload_apache": reload_apache,
@@ -198,7 +186,7 @@ STEPS = {
 def main() -> None:
     module = NodeModule(
         argument_spec={
-            "step": {"type": "str", "choices": list(STEPS), "default": "validate"},
+            "step": {"type": "str", "choices": list(STEPS), "required": True},
             "config": {"type": "dict"},
             "files_index": {"type": "int", "default": 0},
             "peers": {"type": "dict"},
@@ -212,7 +200,6 @@ def main() -> None:
             "timeout": {"type": "float", "default": 120},
         },
         required_if=[
-            ("step", "validate", ["config"]),
             ("step", "store", ["config"]),
             ("step", "load_apache", ["config"]),
             ("step", "reload_apache", ["config"]),
@@ -225,7 +212,7 @@ def main() -> None:
         supports_check_mode=True,
     )
     step = module.params["step"]
-    if module.check_mode and step != "validate":
+    if module.check_mode:
         module.exit_json(skipped=True, msg=f"the step {step} does not run in check mode")
     try:
         STEPS[step](module)

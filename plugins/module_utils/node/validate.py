@@ -51,15 +51,16 @@ class CheckReport(TypedDict):
 
 def check_change(run: Run, request: CheckRequest) -> CheckReport:
     """Change nothing. Raises HostError and OSError."""
-    reason = describe_unsafe_files([os.path.dirname(FIREWALL_TOOL)]) if request["installs_tool"] else ""
-    footprint = request["footprint"]
+    reason = describe_unsafe_files([os.path.dirname(FIREWALL_TOOL)]) if request.get("installs_tool") else ""
+    footprint = request.get("footprint")
+    members = request.get("members")
     return CheckReport(
         findings=[
             TRAFFIC_BLOCKED.refuse(request["host"], probe["error"], probe["remedy"], subject=probe["name"]).to_data()
-            for probe in find_blocked(request["probes"])
+            for probe in find_blocked(request.get("probes", []))
         ],
         tool_errors=[format_refusal(f"{FIREWALL_TOOL} runs", reason)] if reason else [],
-        units=verify_changed_units(run, request["units"]),
-        machine=None if request["members"] is None else read_machine(Inspector.for_module(run), request["members"]),
+        units=verify_changed_units(run, request.get("units", {})),
+        machine=None if members is None else read_machine(Inspector.for_module(run), members),
         directory_errors=check_needs(request["system"], Footprint(**footprint)) if footprint else [],
     )

@@ -2,11 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The interface of a system: one function for each step of the pipeline.
 
-``docs/architecture.md`` explains the steps. Two of them are modules that run on each node:
+``docs/architecture.md`` explains the steps. Two of them are calls of the module ``SYSTEM_info`` on each node:
 
-* ``SYSTEM_info`` takes ``wait`` (seconds), ``parts``, ``salt`` and the result of ``build_state_arguments``. It returns
-  the state.
-* ``SYSTEM_step`` takes ``config``, the result of ``render_config``. It returns the validation.
+* With ``wait`` (seconds), ``parts``, ``salt`` and the result of ``build_state_arguments``, it returns the state.
+* With ``tests``, which has the result of ``render_config``, it returns the validation.
 """
 
 from __future__ import annotations

@@ -76,7 +76,7 @@ class Unmet(TypedDict):
 
 
 class CommonValidation(TypedDict):
-    """What the module SYSTEM_step returns. It must not contain secrets."""
+    """What the module SYSTEM_info returns for the rendered files. It must not contain secrets."""
 
     #: why this node cannot run the new files; any error stops the run before the plan
     errors: list[str]

@@ -103,6 +103,12 @@ def get_raw_variables(hostvars: Any, host: str) -> Any:
     return hostvars.raw_get(host)
 
 
+def load_task_variables(action: ActionBase, host: str) -> Any:
+    """Return the variables that this task would have on another host. ``hostvars`` lacks those of play and role."""
+    manager = action._task.get_variable_manager()
+    return manager.get_vars(play=action._task.get_play(), host=manager._inventory.get_host(host), task=action._task)
+
+
 def add_facts(templar: Templar, facts: object) -> None:
     """Let templates see the ``ansible_facts`` of a module at once. Ansible does so only from the next task on."""
     variables = templar.available_variables

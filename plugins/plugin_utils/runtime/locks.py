@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import contextlib
 import fcntl
+import getpass
 import os
 import signal
 import time
@@ -22,9 +23,12 @@ from urllib.parse import quote, unquote
 
 from ansible import constants
 from ansible.errors import AnsibleError
+from ansible.plugins.action import ActionBase
 from ansible.utils.display import Display
 
-from ...module_utils.pipeline.operations.lock import LEASE_S, RENEWAL_S, Lock, describe_loss
+from ...module_utils.pipeline.operations.lock import DIRECTORY, LEASE_S, RENEWAL_S, Lock, describe_loss
+from ...module_utils.pipeline.types import Variables
+from .ansible_internals import get_command_option
 
 #: Runs a shell command on the node, and returns its output. Raises AnsibleError.
 Run = Callable[[str], str]
@@ -32,6 +36,23 @@ _POLL_S = 0.1
 _RETRY_S = 2
 _COMMAND_TIMEOUT_S = 30
 _RELEASE_TIMEOUT_S = 15
+
+
+def build_lock(action: ActionBase, system: str, task_vars: Variables) -> Lock:
+    """Return the lock of a system, as this run takes it. Only for a task, whose parent is ansible-playbook."""
+    try:
+        user = os.environ.get("SUDO_USER") or getpass.getuser()
+    except (KeyError, OSError):
+        user = f"user {os.getuid()}"
+    controller = os.uname().nodename
+    playbooks = " ".join(map(os.path.basename, get_command_option("args") or ()))
+    since = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime())
+    return Lock(
+        system,
+        run=f"{controller}:{constants.DEFAULT_LOCAL_TMP}",
+        holder=f"{user} on {controller} ({playbooks}, process {os.getppid()}) since {since}",
+        directory=str(action._templar.template(task_vars.get("__cluster_lock_dir", DIRECTORY))),
+    )
 
 
 def is_kept(system: str, host: str) -> bool:

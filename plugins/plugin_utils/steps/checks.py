@@ -5,11 +5,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import Optional
+from typing import cast
 
 from ansible.errors import AnsibleActionFail
 
 from ...module_utils.host.availability import Availability, PackageRequest
+from ...module_utils.info.role import Results, Tests
 from ...module_utils.node.validate import CheckReport, CheckRequest
 from ...module_utils.pipeline.errors import group_by_message
 from ...module_utils.pipeline.rendered_files import mask_secrets
@@ -39,18 +40,14 @@ class NodeChecker:
             raise AnsibleActionFail(mask_secrets(message, self._secrets))
         return dict(to_builtin(result))
 
-    def check_change(self, node: Optional[NodeFiles], request: CheckRequest) -> Optional[CheckReport]:
-        """Run the tests of a system and of its settings in one call, if there are any. Add the latter to ``node``."""
-        if node:
-            request = {**request, "probes": node["config"]["probes"]}
-            request["installs_tool"] = "firewall" in node["config"]["changes"]
-        if not any(request.values()) and "members" not in request:
-            return None
-        report: CheckReport = self.run("cluster_check", host=self._action.host, **request)["report"]
-        if node:
-            node["validation"]["errors"] += report["tool_errors"]
-            node["validation"]["findings"] += report["findings"]
-        return report
+    def test(self, tests: Tests) -> Results:
+        """Return the results of these tests, from one call of the module SYSTEM_info."""
+        return cast("Results", self.run(f"{self._action.system.name}_info", tests=tests))
+
+    def check_chores(self, node: NodeFiles) -> None:
+        """For the role node: test its changes, and add the results to ``node``."""
+        if request := describe_node_check(self._action.host, node):
+            add_node_report(node, self.run("cluster_check", **request)["report"])
 
     def check_packages(self, requests: Iterable[PackageRequest], validation: CommonValidation) -> None:
         """Add the packages that cannot be installed to the validation, and the other requests to the granted ones."""
@@ -66,6 +63,19 @@ class NodeChecker:
                 validation["warnings"].append(f"the packages were checked with lists that may be old: {refresh_error}")
             elif not errors:
                 self.granted.append(request)
+
+
+def describe_node_check(host: str, node: NodeFiles) -> CheckRequest:
+    """Return the tests that the settings of a node need, or {}."""
+    probes = node["config"]["probes"]
+    installs_tool = "firewall" in node["config"]["changes"]
+    return CheckRequest(host=host, probes=probes, installs_tool=installs_tool) if probes or installs_tool else {}
+
+
+def add_node_report(node: NodeFiles, report: CheckReport) -> None:
+    """Add the results of those tests to the validation of the node."""
+    node["validation"]["errors"] += report["tool_errors"]
+    node["validation"]["findings"] += report["findings"]
 
 
 def read_validations(cluster: AnyCluster) -> tuple[list[str], list[str], list[str]]:

@@ -37,14 +37,18 @@ def _list_endpoints(action: StepAction, read_states: ReadStates, client: str) ->
     return node_ports.list_endpoints(client, ports, declared)
 
 
-def ask_services(action: StepAction, read_states: ReadStates) -> list[Answer]:
-    """Return what this host gets as a client. No module runs if it has nothing to ask."""
+def list_own_endpoints(action: StepAction, read_states: ReadStates) -> list[Endpoint]:
+    """Return what this host has to ask as a client."""
     if not (action.system.list_offers or action.system.list_client_ports):
         return []
     # The first host asks for the members that are not in the batch.
     hosts = [action.host, *action.others] if action.host == action.hosts[0] else [action.host]
-    endpoints = [endpoint for host in hosts for endpoint in _list_endpoints(action, read_states, host)]
-    return ask_endpoints(action, endpoints)
+    return [endpoint for host in hosts for endpoint in _list_endpoints(action, read_states, host)]
+
+
+def ask_services(action: StepAction, read_states: ReadStates) -> list[Answer]:
+    """Return what this host gets as a client. No module runs if it has nothing to ask."""
+    return ask_endpoints(action, list_own_endpoints(action, read_states))
 
 
 def ask_endpoints(action: StepAction, endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S) -> list[Answer]:

@@ -16,7 +16,7 @@ from ...module_utils.pipeline.errors import format_list
 from ..runtime.output import print_section, print_warning
 from ..variables.resolve import to_builtin
 from .prerequisites import read_node_state
-from .results import HOST, NODE_STATE, TaskResult
+from .results import HEALTH, HOST, NODE_STATE, TaskResult
 from .step import StepAction
 
 
@@ -47,6 +47,8 @@ def _is_healthy(state: State) -> bool:
 
 def judge_nodes(action: StepAction, *, is_strict: bool) -> NodeHealth:
     """Runs once, and therefore it never fails. ``is_strict``: each problem is an error."""
+    if action.current_pass and HEALTH.get(action.task_vars).get("verdict") == "unhealthy":
+        return {"error": "", "summary": "", "hosts": []}  # A rescue keeps its hosts in the play.
     states: dict[str, State] = to_builtin(NODE_STATE.collect(action.task_vars, action.hosts))
     results = HOST.collect(action.task_vars, states)
     params = {host: to_builtin(result["node"]["params"]) for host, result in results.items() if "node" in result}

@@ -8,20 +8,19 @@ import dataclasses
 import time
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Any
 
 from ansible.errors import AnsibleActionFail
 
 from ...module_utils.catalogue.finding import Finding
-from ...module_utils.health.installation import InstalledQuery
 from ...module_utils.node.config import render_config
 from ...module_utils.node.params import PlayInput, parse_params
 from ...module_utils.node.plan import list_packages
 from ...module_utils.node.request import list_requested
-from ...module_utils.node.types import NodeCluster, State
+from ...module_utils.node.types import NodeCluster, Params, State
 from ...module_utils.pipeline.errors import raise_errors
 from ...module_utils.pipeline.types import Cluster, CommonValidation, Host, HostInput, Variables, build_nodes
 from ..runtime.ansible_internals import get_raw_variables, load_yaml_file
+from ..runtime.no_log import Result
 from ..variables.distributions import check_family, list_distribution_options
 from ..variables.resolve import ROLES, load_options, resolve_variables, to_builtin
 from .checks import NodeChecker
@@ -62,10 +61,8 @@ def describe_play(action: StepAction, scope: Sequence[str]) -> PlayInput:
     )
 
 
-def read_node(
-    action: StepAction, variables: Variables, play: PlayInput, command: InstalledQuery | None = None
-) -> NodeResult:
-    """Check the variables, and read the node. Raises ValidationError and AnsibleActionFail."""
+def parse_node_params(action: StepAction, variables: Variables, play: PlayInput) -> Params:
+    """Check the variables. Raises ValidationError."""
     unprefixed = {name.removeprefix("node_"): value for name, value in variables.items()}
     host_input = HostInput(
         variables={**unprefixed, "host": action.host, "play": play},
@@ -73,29 +70,30 @@ def read_node(
         read_node_file=lambda _path: b"",
         read_local_file=lambda name: Path(_ROLE, "files", name).read_bytes(),
     )
-    params = parse_params(host_input)
-    requested = list_requested(params, action.stage["names"] if action.stage else ())
-    state: Any = read_node_state(action, requested, action.system.name if action.stage else "", command)
-    return NodeResult(variables=variables, params=params, installed=state.pop("health_command", None), state=state)
+    return parse_params(host_input)
 
 
-def read_node_state(
-    action: StepAction,
-    requested: Mapping[str, Sequence[str]],
-    system: str | None = None,
-    command: InstalledQuery | None = None,
-) -> State:
+def read_node(action: StepAction, variables: Variables, play: PlayInput) -> NodeResult:
+    """For the role node: check the variables, and read the node. Raises ValidationError and AnsibleActionFail."""
+    params = parse_node_params(action, variables, play)
+    return NodeResult(variables=variables, params=params, state=read_node_state(action, list_requested(params, ()), ""))
+
+
+def read_node_state(action: StepAction, requested: Mapping[str, Sequence[str]], system: str | None = None) -> State:
     """Run the module node_info. Raises AnsibleActionFail, and ValidationError if ``system`` must not be changed."""
     started = time.time()
-    result = action.run_module(
-        "steadfast.ha.node_info", {"requested": requested, "system": system, "health_command": command}
-    )
+    result = action.run_module("steadfast.ha.node_info", {"requested": requested, "system": system})
     if result.get("failed"):
         raise AnsibleActionFail(explain_failure(result))
+    return parse_node_state(result, started, time.time())
+
+
+def parse_node_state(result: Result, started: float, ended: float) -> State:
+    """Return the state in a result of node_info, which was read between these times. Raises ValidationError."""
     raise_errors(result.get("refusals", ()))
-    state: State = to_builtin(result)
+    state: State = to_builtin({key: value for key, value in result.items() if key != "health_command"})
     # With this, the clocks of the nodes can be compared.
-    state["read_between"] = [started, time.time()]
+    state["read_between"] = [started, ended]
     return state
 
 

@@ -28,6 +28,8 @@ from ..runtime.ansible_internals import get_raw_variables
 from ..variables.resolve import to_builtin
 
 _ResultT = TypeVar("_ResultT")
+#: The value of ``__cluster_pass``.
+Pass = Literal["plan", "verify"]
 #: host -> its ``Footprint`` as plain data
 Footprints = Mapping[str, Mapping[str, Sequence[object]]]
 
@@ -89,12 +91,16 @@ class Stage(TypedDict):
     #: false with an error, with ``others``, and in verify
     may_change: bool
     needs_lock: bool
+    #: whether the play has no other cluster of this system. Then no other change comes between its plan and its turn.
+    is_alone: bool
 
 
 class ScopesResult(TaskResult, total=False):
     """Once for a run of a role."""
 
     stages: list[Stage]
+    #: pass -> host -> the position of its stage. A pass works on all its clusters at once: see ``passes.py``.
+    passes: dict[Pass, dict[str, int]]
     #: random. With it, the nodes make digests of secrets that can be compared within this run only.
     salt: str
 
@@ -105,8 +111,6 @@ class NodeResult(TypedDict):
     variables: Variables
     params: node_types.Params
     state: node_types.State
-    #: only for the role of a system
-    installed: Optional[Installed]
 
 
 class HealthCommandResult(TypedDict):
@@ -137,6 +141,8 @@ class HostResult(TaskResult, total=False):
     health_command: HealthCommandResult
     #: only in a main run, if an earlier one has left a checkpoint
     checkpoint: Difference
+    #: only if the node was read without the lock: see ``parse_trace``. Empty if another run had it.
+    lock_trace: str
 
 
 class ValuesResult(TaskResult, total=False):
@@ -187,6 +193,8 @@ class PlanResult(TaskResult, total=False):
     #: the refusal, or ''
     error: str
     hosts: list[str]
+    #: in a pass: whether the cluster needs its turn, for a change, a refusal or the health check
+    is_due: bool
     #: The variable ansible_check_mode does not show the keyword check_mode.
     is_check_mode: bool
     #: whether a change begins that the nodes have not recorded yet. In check mode: whether one would.
@@ -242,6 +250,8 @@ class PlanResult(TaskResult, total=False):
     transaction: TransactionData
     #: only in the plan of a way back
     failure: Failure
+    #: only after a way back: the title of the cluster. No later one is changed.
+    failed_cluster: str
     #: only for a verb: the rows and the warnings of all its rounds
     all_steps: list[dict[str, str]]
     notes: list[str]
@@ -325,6 +335,9 @@ class EndResult(TaskResult, total=False):
     verdicts: dict[str, ClusterVerdict]
     #: ``ha_result``
     statistic: object
+    #: after the pass that plans: the hosts whose clusters need their turn, and the ids of the clusters that do not
+    due_hosts: list[str]
+    ended: list[str]
 
 
 @dataclass(frozen=True)
@@ -334,8 +347,10 @@ class Registered(Generic[_ResultT]):
     name: str
 
     def get(self, task_vars: Variables) -> _ResultT:
-        """Return the result of this host; it is empty if the task has not succeeded."""
+        """Return the result of this host or its cluster; it is empty if the task has not succeeded."""
         result = task_vars.get(self.name)
+        if result and BY_STAGE in result:
+            result = result[BY_STAGE].get(task_vars.get(STAGE, {}).get("id"))
         return cast("_ResultT", result if _has_succeeded(result) else {})
 
     def collect(self, task_vars: Variables, hosts: Iterable[str]) -> dict[str, _ResultT]:
@@ -355,6 +370,9 @@ def has_answered(variables: Variables, roll_call: Sequence[str]) -> bool:
     return len(variables.get(ROLL_CALL, ())) == len(roll_call)
 
 
+STAGE = "__cluster_stage"
+#: A step that runs once for several clusters has only this key, with ``Stage.id`` -> result.
+BY_STAGE = "by_stage"
 ROLL_CALL = "__cluster_roll_call"
 MEMBER = Registered[MemberResult]("__cluster_member")
 SCOPES = Registered[ScopesResult]("__cluster_scopes")

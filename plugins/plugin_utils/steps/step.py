@@ -26,7 +26,7 @@ from ..variables.acceptance import read_acceptance
 from ..variables.names import check_names
 from ..variables.request import read_request
 from ..variables.resolve import load_options, to_builtin
-from .results import MEMBER, ROLL_CALL, HostResult, Stage, has_answered
+from .results import MEMBER, ROLL_CALL, SCOPES, STAGE, HostResult, Pass, Stage, has_answered
 
 TAGS = ("install", "config", "verify")
 #: The steps that a verb can leave out, in their order.
@@ -54,8 +54,24 @@ class StepAction(ActionBase):
         self.task_vars = task_vars or {}
         #: They stay those of the task when a step reads another member.
         self.own_vars = self.task_vars
-        self.stage = to_builtin(self.task_vars.get("__cluster_stage"))
+        if self.current_pass:
+            scopes = SCOPES.get(self.task_vars)
+            position = scopes["passes"][self.current_pass].get(self.host)
+            self.enter_stage(None if position is None else scopes["stages"][position], self.task_vars)
+        else:
+            self.stage = to_builtin(self.task_vars.get(STAGE))
         return {**result, **self.run_step()}
+
+    def enter_stage(self, stage: Optional[Stage], task_vars: Variables) -> None:
+        """Work on this cluster, with the variables of one of its hosts."""
+        self.stage = to_builtin(stage)
+        self.task_vars = self.own_vars = {**task_vars, STAGE: self.stage or {}}
+        self._templar = self._templar.copy_with_new_env(available_variables=self.task_vars)
+
+    @property
+    def current_pass(self) -> Optional[Pass]:
+        """The pass that this task belongs to. None in the turn of one cluster."""
+        return self.own_vars.get("__cluster_pass")
 
     @abc.abstractmethod
     def run_step(self) -> Arguments:

@@ -19,6 +19,7 @@
 - name: Stop unless the nodes are healthy
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
-    cluster_error: "{{ __cluster_node_health.error }}"
-    cluster_stopping_hosts: "{{ __cluster_node_health.hosts }}"
-  when: __cluster_node_health.error | length > 0
+    __cluster_own_nodes: "{{ __cluster_node_health.by_stage[__cluster_stage.id | default('')] | default(__cluster_node_health) }}"
+    cluster_error: "{{ __cluster_own_nodes.error }}"
+    cluster_stopping_hosts: "{{ __cluster_own_nodes.hosts }}"
+  when: __cluster_own_nodes.error | length > 0

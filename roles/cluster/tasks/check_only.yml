@@ -11,11 +11,3 @@
 - name: Compare the hosts of the batch with their variables
   ansible.builtin.include_tasks: ../../cluster/tasks/compare.yml
   when: __cluster_stage.others | length > 0
-
-- name: Verify the cluster
-  ansible.builtin.include_tasks: "{{ role_path }}/tasks/check_cluster.yml"
-  when: __cluster_stage.is_verifying
-
-- name: Report the result
-  ansible.builtin.include_tasks: ../../cluster/tasks/result.yml
-  when: __cluster_stage.is_verifying

@@ -18,12 +18,18 @@
   register: __cluster_health
   run_once: true
 
-- name: Stop if the cluster is not healthy
-  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
+- name: Act on the verdict
   vars:
-    cluster_error: "{{ __cluster_health.msg }}"
-  when: __cluster_health.verdict == 'unhealthy'
+    __cluster_own_health: "{{ __cluster_health.by_stage[__cluster_stage.id] | default(__cluster_health) }}"
+  block:
+    - name: Stop if the cluster is not healthy
+      ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
+      vars:
+        cluster_error: "{{ __cluster_own_health.msg }}"
+      when: __cluster_own_health.verdict == 'unhealthy'
 
-- name: Repeat the check, if the nodes have not settled
-  ansible.builtin.include_tasks: ../../cluster/tasks/health.yml
-  when: __cluster_health.verdict == 'again'
+    - name: Repeat the check, if the nodes have not settled
+      ansible.builtin.include_tasks: ../../cluster/tasks/health.yml
+      vars:
+        cluster_is_repeated: true
+      when: __cluster_own_health.verdict == 'again'

@@ -11,9 +11,9 @@
   when: __cluster_member is undefined
   tags: [install, config, verify]
 
-- name: Plan, apply and verify, for one cluster after the other
+- name: Plan, apply and verify, for all clusters of the play
   ansible.builtin.include_tasks:
-    file: ../../cluster/tasks/each_cluster.yml
+    file: ../../cluster/tasks/all_clusters.yml
     # A change must not go on after a refusal, or after a node has failed.
     apply: {tags: [always], ignore_errors: false, ignore_unreachable: false}
   vars:

@@ -7,7 +7,7 @@
   register: __cluster_member
   tags: [always]
 
-- name: Run cluster.yml for each cluster of the play
+- name: Plan all clusters of the play, and run cluster.yml for each that needs a change
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/main.yml"
   vars:
     cluster_file: cluster.yml

@@ -33,5 +33,6 @@
       If the master loses its power, the cluster has no master for at most
       {{ [__cluster_state.keepalive_ms + 5000, __cluster_state.longest_election_ms] | min / 1000 }} s.
       If it freezes, for at most {{ __cluster_state.longest_election_ms / 1000 }} s.
-  run_once: true
-  when: __maintain_node is not defined
+  when:
+    - inventory_hostname == __cluster_stage.hosts | select('in', ansible_play_hosts) | first
+    - __maintain_node is not defined

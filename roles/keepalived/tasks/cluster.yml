@@ -2,11 +2,9 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The run of one cluster, from top to bottom.
-- name: Lock the cluster, read the nodes, and plan the change
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/plan.yml"
-  vars:
-    cluster_is_main: true
+# The turn of a cluster whose plan is not empty, from top to bottom.
+- name: Lock the cluster, and make sure that its plan holds
+  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/lock_plan.yml"
 
 - name: Carry out the plan, if there is nothing to go back to, as in a first run
   ansible.builtin.include_tasks: carry_out.yml

@@ -18,15 +18,15 @@
 - name: Stop if the variables have errors
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
-    cluster_error: "{{ __cluster_values.errors | join('\n') }}"
-  when: __cluster_values.errors | length > 0
+    cluster_error: "{{ __redis_cluster_values.errors | join('\n') }}"
+  when: __redis_cluster_values.errors | length > 0
 
 - name: Verify the cluster
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/verify.yml"
   # The test write is part of the verdict, and its key is deleted at once.
   check_mode: false
   vars:
-    __redis_cluster_own_values: "{{ __cluster_values.by_host[inventory_hostname] }}"
+    __redis_cluster_own_values: "{{ __redis_cluster_values.by_host[inventory_hostname] }}"
     # While a node is drained, another one may have to hold most masters. That is a warning then.
     cluster_expected: "{{ __redis_cluster_own_values.connection | combine({'check_majority': not __redis_cluster_own_values.has_drained}) }}"
     cluster_wait: "{{ redis_cluster_settle_timeout }}"

@@ -35,7 +35,9 @@ __redis_cluster_nodes: "{{ hostvars[__redis_cluster_config.coordinator]['__clust
 __redis_cluster_connection: "{{ __redis_cluster_config.connection | combine({'nodes': __redis_cluster_nodes}) }}"
 # For the time of a restart, an instance with "role: replica" may take over, too.
 __redis_cluster_nodes_in_turn: "{{ __redis_cluster_nodes | map('combine', {'role': 'any'}) | list }}"
+# Those of this cluster, if a pass has computed them for several.
+__redis_cluster_values: "{{ __cluster_values.by_stage[__cluster_stage.id] | default(__cluster_values) }}"
 # The health checks compare each node with all instances. Verify renders no files, so it has only the values.
 __redis_cluster_expected: >-
-  {{ {'nodes': __cluster_values.by_host[__cluster_values.by_host[inventory_hostname].coordinator].connection.nodes}
-  if __cluster_values.by_host is defined else {} }}
+  {{ {'nodes': __redis_cluster_values.by_host[__redis_cluster_values.by_host[inventory_hostname].coordinator].connection.nodes}
+  if __redis_cluster_values.by_host is defined else {} }}

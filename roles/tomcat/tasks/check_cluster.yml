@@ -13,7 +13,9 @@
   steadfast.ha.cluster_values:
   register: __cluster_values
   run_once: true
-  when: not __tomcat_discovery
+  # A condition would count for all clusters.
+  vars:
+    cluster_needs_values: "{{ not __tomcat_discovery }}"
 
 - name: Render the templates
   steadfast.ha.cluster_render:
@@ -23,8 +25,8 @@
 - name: Stop if the variables are invalid
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
-    cluster_error: "{{ __cluster_values.errors | join('; ') }}"
-  when: __cluster_values.errors | default([]) | length > 0
+    cluster_error: "{{ __tomcat_values.errors | join('; ') }}"
+  when: __tomcat_values.errors | default([]) | length > 0
 
 - name: Fail if a template of this host is invalid
   ansible.builtin.fail:
@@ -35,7 +37,7 @@
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/verify.yml"
   vars:
     cluster_expected: >-
-      {{ {'expected': __tomcat_config.expected, 'absent': __cluster_values.by_host[inventory_hostname].absent} if __cluster_files.config is defined
+      {{ {'expected': __tomcat_config.expected, 'absent': __tomcat_values.by_host[inventory_hostname].absent} if __cluster_files.config is defined
          else __tomcat_discovery }}
     # Longer than a balancer needs to try a failed worker again. With the defaults of mod_jk, that is two minutes.
     cluster_wait: "{{ 130 if __cluster_host.state.is_discovered | default(false) or __cluster_host.params.former_units | default([]) else 30 }}"

@@ -5,6 +5,8 @@
 # From the other files of this directory. See docs/distributions.md.
 __tomcat_distribution: "{{ ansible_facts | steadfast.ha.distribution_vars('tomcat') }}"
 
+# Those of this cluster, if a pass has computed them for several.
+__tomcat_values: "{{ __cluster_values.by_stage[__cluster_stage.id] | default(__cluster_values) }}"
 __tomcat_config: "{{ __cluster_files.config }}"
 __tomcat_installation: "{{ __tomcat_config.tomcat.installation }}"
 # A balancer needs the result of the host that has restarted instances in this turn.

@@ -2,15 +2,19 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Callback: no module runs. Its result comes from the file HOST.json in the directory STAND_INS.
 
-That file maps the short name of a module to its result. Other modules succeed. Further keys: ``files`` (path -> text,
+That file maps the short name of a module to its result. Other modules succeed. What SYSTEM_info is asked beside the
+state is answered from the keys SYSTEM_step (the validation), node_info, cluster_check and cluster_client.
+Further keys: ``files`` (path -> text,
 for what the roles read with the shell), ``client_error`` (what each request as a client gets), and ``unreachable``
 (true, or the module from which on the host is lost). Each call adds "HOST MODULE" to the file ``journal``.
 With ``unreachable_after``, the host is lost when the journal has that line.
 ``full_facts`` are those that only a full gathering finds.
 With ``is_harmed``, each request fails from the first written file of any host until a way back has restored one.
 ``failing_checkpoint_step`` names a step of the module cluster_checkpoint that fails.
+``locked_meanwhile`` is the file of a lock that another run takes and releases while the files are tested.
 The arguments of health_command go to the file HOST.health.
-Only the commands of the lock really run, on the controller; the journal calls them ``lock``.
+Only the commands of the lock really run, on the controller.
+The journal calls them ``lock``, or ``look`` if they only read it.
 """
 
 from __future__ import annotations
@@ -88,6 +92,19 @@ def _answer_checkpoint(arguments: Any) -> object:
 def _answer_module(action: ActionBase, module_name: str = "", module_args: Any = None, **_options: object) -> object:
     module = (module_name or action._task.action).rpartition(".")[2]
     results = _reach_host(action, module)
+    if tests := (module_args or {}).get("tests"):
+        if lock := results.get("locked_meanwhile"):
+            Path(lock).touch()
+            Path(lock).unlink()
+        modules = {"config": module.replace("_info", "_step"), "check": "cluster_check", "endpoints": "cluster_client"}
+        return {key: value for test in tests for key, value in _answer(modules[test], tests, results).items()}
+    if query := (module_args or {}).get("prerequisites"):
+        prerequisites = _answer("node_info", query, results)
+        return {**({} if "refusals" in prerequisites else results[module]), "prerequisites": prerequisites}
+    return _answer(module, module_args, results)
+
+
+def _answer(module: str, module_args: Any, results: Any) -> Any:
     if module == "cluster_client" and module not in results:
         error = (
             "connection refused" if results.get("is_harmed") and _list_changed() else results.get("client_error", "")
@@ -111,7 +128,7 @@ def _answer_module(action: ActionBase, module_name: str = "", module_args: Any =
 
 def _answer_command(action: ActionBase, cmd: str, *arguments: Any, **options: Any) -> object:
     if "steadfast-lock" in cmd:
-        _reach_host(action, "lock")
+        _reach_host(action, "lock" if "flock" in cmd else "look")
         return _run_command(action, cmd, *arguments, **options)
     text = "".join(text for path, text in _reach_host(action, "").get("files", {}).items() if f" {path} " in cmd)
     return {**_SUCCESS, "stdout": base64.b64encode(text.encode()).decode()}

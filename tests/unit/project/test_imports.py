@@ -46,6 +46,7 @@ LAYERS = (
     "systems",
     "checkup",
     "health",
+    "info",
 )
 #: The same for the parts of a system. The types name those of the parsers, and the parsers use the types.
 SYSTEM_LAYERS = {

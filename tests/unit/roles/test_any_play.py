@@ -78,9 +78,9 @@ def two_clusters_beside_another_host(site: Site) -> None:
     assert run.output.count("=== Result: ") == 2
     assert [line for line in run.journal if line.startswith("other ")] == [f"other {LATER_TASK}", f"other {HANDLER}"]
     assert run.journal.index(f"c2n1 {HANDLER}") > run.journal.index(f"c2n1 {LATER_TASK}")
-    # Each has taken the lock, and has released it before the user's next task.
+    # Only the cluster with a change has taken the lock. It has released it before the user's next task.
     before = run.journal[: run.journal.index(f"other {LATER_TASK}")]
-    assert all(before.count(f"{host} lock") >= 2 for host in members)
+    assert {host for host in members if before.count(f"{host} lock") >= 2} == set(members[len(members) // 2 :])
     assert not site.lock.exists()
 
 
@@ -192,7 +192,7 @@ def the_tag_of_another_role(site: Site) -> None:
     site.add("blue")
     run = site.run("--tags=app")
     assert (run.code, run.journal) == (0, [])
-    assert run.output.count(f"TASK [{site.role} ") <= 3
+    assert run.output.count(f"TASK [{site.role} ") <= (4 if site.system == "pacemaker" else 3)
 
 
 def keywords_that_would_give_a_wrong_plan(site: Site) -> None:

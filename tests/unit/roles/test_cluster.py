@@ -131,9 +131,9 @@ class CollectionCopy:
         node_files = self.root / "plugins/modules/node_files.py"
         owners = iter((os.getuid(), os.getgid()))
         node_files.write_text(re.sub('"root"', lambda _match: f'"{next(owners)}"', node_files.read_text()))
-        node_info = self.root / "plugins/modules/node_info.py"
+        node_info = self.root / "plugins/module_utils/info/prerequisites.py"
         # steadfast-health would be installed on this machine.
-        text = node_info.read_text().replace("query and read_installed(query)", "None")
+        text = node_info.read_text().replace("command and read_installed(command)", "None")
         node_info.write_text(text.replace("**read_state(", f"**{NODE} or read_state("))
         self.set_package_errors()
         self.set_state(build_state(system))

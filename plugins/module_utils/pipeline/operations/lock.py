@@ -30,16 +30,24 @@ while :; do
 done
 owner=$(head -n 1 "$file")
 """
-_TAKE = """age=$(($(date +%s) - $(stat -c %Y "$file")))
-if [ "$owner" = "$run" ]; then
-  touch "$file"
-elif [ -n "$owner" ] && [ "${age#-}" -lt "$lease" ]; then
+#: Each run creates the file and removes it. So these times change with each run that takes the lock.
+_TRACE = """echo "trace $(stat -c %y "${file%/*}" "$file" 2>/dev/null | tr '\\n' ' ')"
+"""
+_UNLESS_HELD = """age=$(($(date +%s) - $(stat -c %Y "$file")))
+if [ "${owner:-$run}" != "$run" ] && [ "${age#-}" -lt "$lease" ]; then
   echo "held by $(tail -n 1 "$file")"
+  exit 0
+fi
+"""
+_TAKE = """if [ "$owner" = "$run" ]; then
+  touch "$file"
 else
   printf '%s\\n' "$run" "$holder" >"$file"
   sync "$file"
   echo "acquired"
 fi
+"""
+_LOOK = """owner=$(head -n 1 "$file" 2>/dev/null) || exit 0
 """
 _RELEASE = """if [ "${owner:-$run}" = "$run" ]; then
   rm "$file"
@@ -65,11 +73,15 @@ class Lock:
 
     def format_take(self) -> str:
         """Return the command that takes or renews the lock. ``parse_holder`` reads its output."""
-        return self._format(_TAKE)
+        return self._format(_TRACE + _OPEN + _UNLESS_HELD + _TAKE)
+
+    def format_look(self) -> str:
+        """Return the command that prints the holder and the trace, as ``format_take`` does. It writes nothing."""
+        return self._format(_TRACE + _LOOK + _UNLESS_HELD)
 
     def format_release(self) -> str:
         """Return the command that removes the lock, unless another run has it."""
-        return self._format(_RELEASE)
+        return self._format(_OPEN + _RELEASE)
 
     def format_refusal(self, holder: str, hosts: Sequence[str]) -> str:
         """Return the message for a run that did not get the lock."""
@@ -83,7 +95,7 @@ class Lock:
 
     def _format(self, body: str) -> str:
         values = {"file": self.path, "run": self.run, "holder": self.holder, "lease": str(LEASE_S)}
-        return "".join(f"{name}={shlex.quote(value)}\n" for name, value in values.items()) + _OPEN + body.rstrip()
+        return "".join(f"{name}={shlex.quote(value)}\n" for name, value in values.items()) + body.rstrip()
 
 
 def is_held(path: str) -> bool:
@@ -98,6 +110,12 @@ def is_held(path: str) -> bool:
 def parse_holder(output: str) -> str:
     """Return who else has the lock, or ''. A login script or sudo may have printed something before."""
     match = re.search(r"(?m)^held by (.*)", output)
+    return match[1].strip() if match else ""
+
+
+def parse_trace(output: str) -> str:
+    """Return a text that stays the same as long as no run takes the lock, or ''."""
+    match = re.search(r"(?m)^trace (.*)", output)
     return match[1].strip() if match else ""
 
 

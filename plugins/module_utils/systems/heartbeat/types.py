@@ -275,7 +275,7 @@ class ToolsConfig(TypedDict):
 
 
 class Config(TypedDict):
-    """What a node is to have: the argument of the module heartbeat_step."""
+    """What a node is to have: the argument of ``validate_node``."""
 
     #: ha.cf, authkeys and haresources by these names; empty if the node keeps its own
     rendered: dict[str, RenderedFile]
@@ -350,7 +350,7 @@ class MigrationNode(TypedDict):
 
 
 class Validation(CommonValidation):
-    """The result of the module heartbeat_step."""
+    """The result of ``validate_node``."""
 
     #: None if ha.cf cannot be read
     files: Optional[Files]

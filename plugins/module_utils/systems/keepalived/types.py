@@ -366,7 +366,7 @@ class Values(TypedDict):
 
 
 class Config(TypedDict):
-    """The files of one node, and what else the module keepalived_step needs."""
+    """The files of one node, and what else its validation needs."""
 
     conf: RenderedFile
     drop_in: FileEntry
@@ -417,7 +417,7 @@ class Change(TypedDict):
 
 
 class Validation(CommonValidation, Change, Files):
-    """The result of the module keepalived_step."""
+    """The result of ``validate_node``."""
 
     is_installed: bool
     #: the packages that the checks need, and that the node lacks

@@ -386,7 +386,7 @@ NewPassword = Literal["", "declared", "random"]
 
 
 class Validation(CommonValidation):
-    """The result of the step validate of the module pacemaker_step."""
+    """The result of ``validate_node``."""
 
     missing_packages: list[str]
     #: packages for which a newer version is available

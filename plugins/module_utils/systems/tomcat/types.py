@@ -201,7 +201,7 @@ class Config(TypedDict):
 
 
 class Validation(CommonValidation):
-    """The result of the step validate of the module tomcat_step."""
+    """The result of ``validate``."""
 
     missing: list[Missing]
     packages: list[str]

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from ....host.process import NEEDS_ROOT, HostError
 from ....pipeline.errors import ValidationError
-from ....pipeline.types import Arguments
+from ....pipeline.types import Arguments, Variables
 from ..config.service import Service
 from .api import ApiError
 from .local import LocalNode, locate_node
@@ -27,15 +27,19 @@ LOGIN = {
 }
 
 
+def open_node(module: AnsibleModule, options: Variables) -> LocalNode:
+    """Return the node of this machine. ``options`` has the keys of ``LOGIN``. Raises what ``run_on_node`` catches."""
+    node = LocalNode(module.run_command, options["user"], options["password"] or "", Service.from_options(options))
+    # A step that writes files keeps to the unit of the variables.
+    return add_generated_login(locate_node(node, options.get("config_dir", "")))
+
+
 def run_on_node(module: AnsibleModule, work: Callable[[LocalNode], Arguments]) -> None:
     """End a module with what ``work`` returns for the node of this machine. That must contain no secret."""
     if os.geteuid():
         module.fail_json(msg=NEEDS_ROOT)
-    options = module.params.get("config", module.params)
     try:
-        node = LocalNode(module.run_command, options["user"], options["password"] or "", Service.from_options(options))
-        # A step that writes files keeps to the unit of the variables.
-        result = work(add_generated_login(locate_node(node, options.get("config_dir", ""))))
+        result = work(open_node(module, module.params.get("config", module.params)))
     except (ValidationError, ApiError, HostError, OSError) as error:
         result = {"failed": True, "msg": str(error)}
     # With the password "elastic", Ansible would turn every path into /var/lib/********search.
