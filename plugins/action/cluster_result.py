@@ -33,7 +33,7 @@ class ActionModule(StepAction):
         hosts = self.task_vars["ansible_play_batch"] if "__site_layer" in self.task_vars else [self.host]
         earlier = END.collect(self.task_vars, hosts).values()
         verdicts = to_builtin({name: verdict for entry in earlier for name, verdict in entry["verdicts"].items()})
-        end = EndResult(changed=False, verdicts=verdicts, statistic={}, ended=[])
+        end = EndResult(changed=False, verdicts=verdicts, statistic={}, ended=[], pending_hosts=[])
         for action in enter_each_stage(self):
             if action._has_ended():
                 action._add_result(end)
@@ -63,6 +63,7 @@ class ActionModule(StepAction):
         end["changed"] = self.is_check_mode and bool(result["steps"])
         end["statistic"] = result
         end["ended"] += [self.stage["id"]] if self.stage else []
+        end["pending_hosts"] += plan.get("pending_hosts", [])
         # The role maintain goes on with this cluster.
         if not self.stage or "__maintain_stage" in self.task_vars:
             return

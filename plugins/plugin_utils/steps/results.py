@@ -210,7 +210,7 @@ class PlanResult(TaskResult, total=False):
     changes: bool
     #: whether the run ends with the health check
     checks: bool
-    #: only in check mode: the hosts on which the command steadfast-health would change
+    #: only in check mode: the hosts that would change
     pending_hosts: list[str]
     #: see ``StepData``. They have only the steps that this run carries out: none in check mode.
     steps: dict[str, HostSteps]
@@ -338,6 +338,8 @@ class EndResult(TaskResult, total=False):
     #: after the pass that plans: the hosts whose clusters need their turn, and the ids of the clusters that do not
     due_hosts: list[str]
     ended: list[str]
+    #: the ``pending_hosts`` of the latter
+    pending_hosts: list[str]
 
 
 @dataclass(frozen=True)

@@ -113,12 +113,11 @@ class RunPlan:
         }
         if action.is_check_mode:
             nodes = [*self._cluster.validated.values(), *self._settings.cluster.validated.values()]
-            is_pending = any(node.validation["is_pending"] for node in nodes)
-            would_change = self.has_work or is_pending or self._settings.chores
+            pending_hosts = [node.host for node in nodes if node.validation["is_pending"]]
+            would_change = self.has_work or pending_hosts or self._settings.chores
             return {
                 **result,
-                "has_steps": is_pending or self._command.changes,
-                "pending_hosts": [step.host for step in self._command.steps],
+                "pending_hosts": [*pending_hosts, *(step.host for step in self._command.steps)],
                 "checks": is_configuring and must_fail and not would_change,
             }
         parts = {

@@ -16,7 +16,6 @@
   when:
     - __cluster_plan.is_check_mode
     - __cluster_files.validation.is_pending | default(false) or __cluster_files.node.validation.is_pending | default(false)
-      or inventory_hostname in __cluster_plan.pending_hosts | default([])
 
 - name: Record what the node has now, for an uninstall
   steadfast.ha.cluster_record:

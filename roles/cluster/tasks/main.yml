@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # For main.yml of a system, after its first task.
+# All files of this directory run as a part of the system's role. They see its defaults, and a name without a path is a file of that role.
 - name: Stop if the first task was left out
   steadfast.ha.cluster_stop:
     msg: The checks of the role cannot be skipped. {{ __cluster_advice }}
@@ -13,7 +14,7 @@
 
 - name: Plan, apply and verify, for all clusters of the play
   ansible.builtin.include_tasks:
-    file: ../../cluster/tasks/all_clusters.yml
+    file: ../../cluster/tasks/{{ 'check_keywords' if __cluster_member.keyword_error else 'all_clusters' }}.yml
     # A change must not go on after a refusal, or after a node has failed.
     apply: {tags: [always], ignore_errors: false, ignore_unreachable: false}
   vars:

@@ -30,3 +30,9 @@
       steadfast.ha.cluster_result:
       register: __cluster_result
       run_once: true
+
+    - name: Report the nodes that would change
+      ansible.builtin.debug:
+        msg: Without --check, the steps of the plan would change this node.
+      changed_when: true
+      when: inventory_hostname in __cluster_result.pending_hosts

@@ -18,13 +18,22 @@ def matches(path: str, patterns: str) -> bool:
 
     ``*`` stands for a part of one name, and ``**`` for any text. So does a ``*`` at the end.
     """
-    return _compile(patterns).fullmatch(path) is not None
+    # Each task runs in a new process, and to compile all patterns there would take longer than all other checks.
+    return any(
+        path.startswith(start) and (_compile(pattern).fullmatch(path) if start != pattern else path == pattern)
+        for start, pattern in _split(patterns)
+    )
 
 
 @functools.cache
-def _compile(patterns: str) -> re.Pattern[str]:
-    expressions = (re.sub(r"\\\*(\\\*|$)", ".*", re.escape(pattern)) for pattern in patterns.split())
-    return re.compile("|".join(expressions).replace(r"\*", "[^.]*"), re.DOTALL)
+def _split(patterns: str) -> list[tuple[str, str]]:
+    """Return each pattern after its text up to the first ``*``."""
+    return [(pattern.partition("*")[0], pattern) for pattern in patterns.split()]
+
+
+@functools.cache
+def _compile(pattern: str) -> re.Pattern[str]:
+    return re.compile(re.sub(r"\\\*(\\\*|$)", ".*", re.escape(pattern)).replace(r"\*", "[^.]*"), re.DOTALL)
 
 
 def is_secret(path: str) -> bool:
