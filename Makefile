@@ -130,10 +130,11 @@ bench: setup ## Run the benchmarks on an idle machine, and write docs/performanc
 	@$(AS_ROOT) env PYTHONPATH=plugins:tests/integration $(PYTHON_ENV) tests/bench/side_by_side.py \
 		$(ROUNDS:%=--rounds %) $(ONLY:%=--only %)
 
-# Version 2.0.0. The goals are shares of its time.
-GOALS_REVISION := 3cdc66be
-compare-runs: lab ## Wall time of three kinds of run, against a revision (root): make compare-runs [REVISION=main] [SYSTEM=heartbeat] [RUNS=1]
-	@$(AS_ROOT) env PYTHONPATH=molecule/lab:. $(PYTHON_ENV) $(TOOLS)/compare_runs.py $(or $(REVISION),$(GOALS_REVISION)) $(SYSTEM) $(RUNS:%=--runs %)
+# Version 3.0.0. The goals are shares of its time.
+GOALS_REVISION := 9722c853
+compare-runs: lab ## Wall time of three kinds of run, against a revision or a public role (root): make compare-runs [REVISION=main] [SYSTEM=heartbeat] [PUBLIC_ROLE=DIR] [RUNS=1]
+	@$(AS_ROOT) env PYTHONPATH=molecule/lab:. $(PYTHON_ENV) $(TOOLS)/compare_runs.py $(or $(REVISION),$(GOALS_REVISION)) $(SYSTEM) $(RUNS:%=--runs %) \
+		$(call option,public-role,$(PUBLIC_ROLE))
 
 many-hosts: setup ## Time and memory of the controller with 10, 50 and 200 stand-in hosts: make many-hosts [SYSTEM=checkup] [HOSTS="10 50"]
 	@PYTHONPATH=$(TOOLS):.:plugins:molecule/lab:tests/unit $(PYTHON_ENV) tests/bench/many_hosts.py $(SYSTEM:%=--role %) $(if $(HOSTS),--hosts $(HOSTS))

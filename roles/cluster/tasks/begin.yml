@@ -9,14 +9,6 @@
     cluster_stopping_hosts: "{{ __cluster_plan.hosts }}"
   when: __cluster_plan.error | length > 0
 
-- name: Report the nodes that would change
-  ansible.builtin.debug:
-    msg: Without --check, the steps of the plan would change this node.
-  changed_when: true
-  when:
-    - __cluster_plan.is_check_mode
-    - __cluster_files.validation.is_pending | default(false) or __cluster_files.node.validation.is_pending | default(false)
-
 - name: Record what the node has now, for an uninstall
   steadfast.ha.cluster_record:
     system: "{{ __cluster_stage.system }}"

@@ -25,6 +25,15 @@
   register: __cluster_plan
   run_once: true
 
-- name: Stop at a refusal, or report what would change
-  ansible.builtin.include_tasks: ../../cluster/tasks/begin.yml
-  when: __cluster_plan.error | length > 0 or __cluster_plan.is_check_mode
+- name: Stop if the change is refused
+  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
+  vars:
+    cluster_error: "{{ __cluster_plan.error }}"
+    cluster_stopping_hosts: "{{ __cluster_plan.hosts }}"
+  when: __cluster_plan.error | length > 0
+
+- name: Report the nodes that would change
+  ansible.builtin.debug:
+    msg: Without --check, the steps of the plan would change this node.
+  changed_when: true
+  when: __cluster_plan.is_check_mode and __cluster_files.node.validation.is_pending | default(false)
