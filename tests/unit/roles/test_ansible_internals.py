@@ -70,6 +70,10 @@ class ActionModule(ActionBase):
     def try_get_raw_variables(self):
         return internals.get_raw_variables(self.variables["hostvars"], "node")["sum"]
 
+    def try_load_task_variables(self):
+        variables = internals.load_task_variables(self, "idle")
+        return [variables["inventory_hostname"], variables["sum"], "reads_fact" in variables]
+
     def try_add_facts(self):
         internals.add_facts(self._templar, {"ansible_colour": "red"})
         return self._templar.template(self.variables["reads_fact"])
@@ -137,6 +141,7 @@ EXPECTED = {
     "list_extra_names": ["__cluster_lock_dir", "ansible_python_interpreter", "overridden"],
     "get_command_option": [["play.json"], "operator", False, None],
     "get_raw_variables": "{{ 1 + 1 }}",
+    "load_task_variables": ["idle", 3, True],
     "add_facts": "red",
     "mark_as_data": "is {{ 1 + 1 }}",
     "find_source_line": True,
@@ -151,7 +156,7 @@ OTHERS = ("encrypt_with_vault", "get_crash_reason", "StopError")
 def run_play(directory: Path, names: list[str], *arguments: str) -> None:
     """Try these names. What each has seen is in ``NAME.json``, and what Ansible has printed in ``output``."""
     play = {
-        "hosts": "all",
+        "hosts": "node",
         "gather_facts": False,
         "strategy": "ansible.builtin.free",
         "vars": {"reads_fact": "{{ ansible_facts.colour }}", "reads_password": "is {{ password }}"},
@@ -161,7 +166,7 @@ def run_play(directory: Path, names: list[str], *arguments: str) -> None:
         "action_plugins/try_internal.py": ACTION,
         "callback_plugins/parts.py": CALLBACK,
         "library/echo.py": MODULE,
-        "hosts.json": json.dumps({"all": {"hosts": {"node": {"sum": "{{ 1 + 1 }}"}}}}),
+        "hosts.json": json.dumps({"all": {"hosts": {"node": {"sum": "{{ 1 + 1 }}"}, "idle": {"sum": 3}}}}),
         "play.json": json.dumps([play]),
         "sum.yml": "sum: is {{ 1 + 1 }}",
         "password": "secret",
