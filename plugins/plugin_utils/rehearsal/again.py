@@ -29,6 +29,8 @@ from .workspace import load_settings, make_copy, open_workspace
 
 #: They have a client of their own, and refuse ``--limit``.
 _DRILLS = ("steadfast.ha.drill", "steadfast.ha.gameday")
+#: These apply no edit, and leave a cluster as its clients know it.
+_OPERATIONS = re.compile(r"steadfast\.ha\.(drill|gameday|maintain|\w+_(drain|undrain|move|restart|verify))")
 
 
 @dataclass(frozen=True)
@@ -106,14 +108,14 @@ def _run_in(directory: Path, identity: Identity, record: KeptTwin, options: Opti
     result = report.build_report(files.inventory, [Step("Isolation", detail=isolation), step], differences, about)
     if not (step.has_drills or playbook in _DRILLS):
         result = report.add_change(result, step, record.revision, revision, options.describe(files.name_file(playbook)))
-        if step.is_in_force and step.tasks and not options.check:
-            former = {client.stack.title: client for client in record.clients}
-            clients = [replace(former.get(stack.title, Client(stack)), stack=stack) for stack in inventory.stacks]
-            record = replace(record, revision=revision, left_out=inventory.left_out, secrets=sandbox.secrets)
-            kept.save_twin(identity, replace(record, clients=clients), copy)
+    has_edited = step.is_in_force and bool(step.tasks) and not (options.check or _OPERATIONS.fullmatch(playbook))
+    if has_edited:
+        former = {client.stack.title: client for client in record.clients}
+        clients = [replace(former.get(stack.title, Client(stack)), stack=stack) for stack in inventory.stacks]
+        record = replace(record, revision=revision, left_out=inventory.left_out, secrets=sandbox.secrets)
+        kept.save_twin(identity, replace(record, clients=clients), copy)
     report.publish_report(options.report_dir, result, is_short=True)
-    has_changed = bool(step.tasks or step.has_drills) and not options.check
-    return result["verdict"] != "fail", has_changed or bool(watch.gaps)
+    return result["verdict"] != "fail", has_edited or bool(watch.gaps)
 
 
 def _find_playbook(word: str, files: Repository) -> str:

@@ -15,6 +15,7 @@ Exit codes: 0 passed, 1 failed, 2 could not start, 130 interrupted. See docs/reh
 from __future__ import annotations
 
 import argparse
+import contextlib
 import os
 import re
 import shutil
@@ -164,11 +165,14 @@ def main(words: Sequence[str]) -> int:
     os.umask(0o022)
     try:
         _check_ansible()
-        if report_directory:
-            # Before sudo, so that the directory is the user's.
-            report.clear_report(report_directory)
         if os.geteuid():
+            # Before sudo, so that a new directory is the user's.
+            with contextlib.suppress(PermissionError):
+                if report_directory:
+                    report.clear_report(report_directory)
             _become_root(words)
+        if report_directory:
+            report.clear_report(report_directory)
         host.check_host(PROGRAMS)
         return FAILED if action() is False else PASSED
     except (LabError, OSError) as error:
