@@ -35,7 +35,7 @@ breaking_changes:
 
 minor_changes:
   - all roles - each task that changes a node has a row in the plan. So some plans have more rows than before, for the same work.
-  - all roles - a run with nothing to do takes no lock, and makes two module calls on each node. All clusters of a system are read, planned and verified together.
+  - all roles - a run with nothing to do takes no lock, and makes two module calls on each node. All clusters are read, planned and verified together.
   - all roles - if the change of one cluster does harm, the run changes no later cluster of that system.
   - all roles - the records on the nodes have a format number. A file of a newer version is refused, and no longer called damaged. See ``docs/stored-files.md``.
   - redis_cluster - a backup records the checksums of its snapshots, and a restore compares them first.

@@ -89,7 +89,7 @@ class ActionModule(StepAction):
             return {**facts, "errors": list_messages(error)}
         if self.arguments["parts"] and not has_settings:
             result["state"] = self._read_state(result)
-        if result.get("state", {}).get("failed"):
+        if "state" in result and result["state"].get("failed"):
             return {**facts, **result["state"]}
         if has_settings and (difference := self._compare_with_checkpoint(result)):
             result["checkpoint"] = difference

@@ -59,7 +59,7 @@ def test_it_is_one_more_call_and_then_none(tmp_path: Path) -> None:
     # What -e accepts counts for one run, and must not silence an alert for good.
     second = run(tmp_path, "-e", "ha_accept=no-standby")
     assert "Nothing to do" in second.output
-    assert sorted(list_modules(first)) == sorted([*list_modules(second), "health_command"])
+    assert sorted(list_modules(first)) == sorted([*list_modules(second), "lock", "health_command", "lock"])
     third = run(tmp_path, ha_accept=["no-standby"], ha_metrics_directory="/srv/metrics/")
     settings = json.loads((tmp_path / "c1n1.health").read_bytes())["settings"]
     assert (settings["accepted"], settings["metrics_directory"]) == (["no-standby"], "/srv/metrics")

@@ -6,11 +6,11 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from ....host.process import NEEDS_ROOT, HostError
 from ....pipeline.errors import ValidationError
-from ....pipeline.types import Arguments, Variables
+from ....pipeline.types import Arguments
 from ..config.service import Service
 from .api import ApiError
 from .local import LocalNode, locate_node
@@ -27,7 +27,7 @@ LOGIN = {
 }
 
 
-def open_node(module: AnsibleModule, options: Variables) -> LocalNode:
+def open_node(module: AnsibleModule, options: Any) -> LocalNode:
     """Return the node of this machine. ``options`` has the keys of ``LOGIN``. Raises what ``run_on_node`` catches."""
     node = LocalNode(module.run_command, options["user"], options["password"] or "", Service.from_options(options))
     # A step that writes files keeps to the unit of the variables.
