@@ -41,7 +41,8 @@ class Options:
     report_dir: Path
     playbook: str
     limit: str
-    extra_vars: Sequence[str]
+    #: the values of ``-e``
+    assignments: Sequence[str]
     check: bool
     #: the other options of ansible-playbook
     others: Sequence[str]
@@ -49,12 +50,12 @@ class Options:
     @property
     def variables(self) -> list[str]:
         """The options that set variables."""
-        return [f"--extra-vars={text}" for text in self.extra_vars]
+        return [f"--extra-vars={text}" for text in self.assignments]
 
     def describe(self, playbook: str) -> str:
         """Return the command for the report. The values of variables are left out: they may be secret."""
         names = [
-            name for text in self.extra_vars for name in re.findall(r"(?:^|\s)([A-Za-z_]\w*)=", text)[:1] or ["..."]
+            name for text in self.assignments for name in re.findall(r"(?:^|\s)([A-Za-z_]\w*)=", text)[:1] or ["..."]
         ]
         limit = ["--limit", self.limit] if self.limit else []
         words = shlex.join([playbook, *limit, *(["--check"] if self.check else []), *self.others])

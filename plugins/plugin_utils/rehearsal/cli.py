@@ -92,7 +92,9 @@ def parse_run(words: Sequence[str]) -> again.Options:
     parser.add_argument("playbook", help="a file in your repository, or a name such as steadfast.ha.maintain")
     _add_twin_option(parser)
     _add_report_option(parser)
-    parser.add_argument("-e", "--extra-vars", action="append", default=[], help="as for ansible-playbook")
+    parser.add_argument(
+        "-e", "--extra-vars", dest="assignments", action="append", default=[], help="as for ansible-playbook"
+    )
     parser.add_argument("-l", "--limit", default="", help="as for ansible-playbook")
     parser.add_argument("-C", "--check", action="store_true", help="as for ansible-playbook")
     parser.add_argument("-i", "--inventory", "--inventory-file", help=argparse.SUPPRESS)
