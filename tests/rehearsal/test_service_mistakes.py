@@ -22,13 +22,12 @@ STOPPED = "nginx.service is stopped on the serving node"
 FROZEN = "nginx.service is frozen on the serving node"
 
 
-def drill(example: Example) -> tuple[int, str, dict[str, Any]]:
+def drill(example: Example, timeout_s: int = 120) -> tuple[int, str, dict[str, Any]]:
     """Return the exit code, the output in one line, and the runs by their titles."""
     directory = example.directory / "build/drill"
     shutil.rmtree(directory, ignore_errors=True)
-    code, output = example.run_playbook(
-        "steadfast.ha.drill", "-e", "drill_confirm=yes drill_baseline_ms=500 drill_steady_ms=1500"
-    )
+    variables = f"drill_confirm=yes drill_baseline_ms=500 drill_steady_ms=1500 drill_timeout_seconds={timeout_s}"
+    code, output = example.run_playbook("steadfast.ha.drill", "-e", variables)
     runs = json.loads((directory / "report.json").read_text(encoding="utf-8"))["runs"]
     return code, " ".join(output.split()), {run["title"]: run for run in runs}
 
@@ -96,7 +95,7 @@ class TestHeartbeat:
         """Its configuration is valid, so verify cannot know."""
         script = "mkdir -p $0; printf '[Service]\\nExecStartPre=/bin/false\\n' >$0/broken.conf; systemctl daemon-reload"
         assert example.lab.execute("web2", "sh", "-ec", script, "/etc/systemd/system/nginx.service.d")[0] == 0
-        code, output, runs = drill(example)
+        code, output, runs = drill(example, timeout_s=20)
         assert code
         assert "nginx.service does not start on web2" in runs["Clean stop on the serving node"]["failure"]
         assert "nginx.service does not start on web2" in output.rpartition("Result: drill")[2]

@@ -20,7 +20,7 @@ from .coverage import find_service_fault, list_not_tried
 from .gates import DESTROYS_DATA
 from .names import find_missing_names
 from .series import add_drills, format_title, suggest_word
-from .services import NO_REQUEST, Service, build_service_drills, explain_failure
+from .services import NO_REQUEST, Service, build_service_drills, explain_failed_start, explain_failure
 from .state import Machine, Measurement, Phase
 from .steps import (
     PlannedStep,
@@ -129,11 +129,14 @@ def _describe_doubt(machine: Machine) -> str:
 
 
 def _explain_failure(machine: Machine) -> str:
-    """Return why the client was not served again after the present step, or ''."""
+    """Return why the service has not taken over in the present step, or ''."""
     measurement = machine.current
     if not measurement.inspected:
         return ""
     service = machine.services[machine.vip]
+    if measurement.is_served:
+        # The auto-heal timer may have ended the outage while the drill waited for the nodes.
+        return explain_failed_start(service, measurement.planned.target, measurement.inspected)
     fault = find_service_fault(service, measurement.planned)
     return explain_failure(service, fault, measurement.planned.target, measurement.inspected)
 

@@ -102,9 +102,10 @@ def request_settling(machine: Machine, node: str) -> Request:
 
 
 def list_inspected_nodes(machine: Machine) -> list[str]:
-    """Return the nodes that can show why the client is not served again. The fault is still in force."""
+    """Return the nodes that can show why the client is not served again, or why the cluster has not settled."""
     service = machine.services.get(machine.vip)
-    if machine.current.is_served or not (service and service.unit):
+    has_failed = machine.current.fault and (machine.error or not machine.current.is_served)
+    if not (has_failed and service and service.unit):
         return []
     is_of_service = find_service_fault(service, machine.current.planned)
     return list(machine.settings.nodes) if is_of_service else list_intact_nodes(machine)

@@ -105,6 +105,18 @@ def build_service_drills(settings: Settings, services: Sequence[Service]) -> lis
     return drills
 
 
+def explain_failed_start(service: Service, target: str, facts: Mapping[str, NodeFacts]) -> str:
+    """Return on which other node than the broken one the service has failed, or ''."""
+    for node, state in _read_states(facts).items():
+        if node != target and state == "failed":
+            return f"{service.unit} does not start on {node}. See why there: journalctl -u {service.unit}"
+    return ""
+
+
+def _read_states(facts: Mapping[str, NodeFacts]) -> dict[str, str]:
+    return {node: entry["outputs"][UNIT_STATE]["text"].strip() for node, entry in facts.items()}
+
+
 def explain_failure(service: Service, fault: str, target: str, facts: Mapping[str, NodeFacts]) -> str:
     """Return why clients are still not served, or ''.
 
@@ -112,15 +124,16 @@ def explain_failure(service: Service, fault: str, target: str, facts: Mapping[st
     """
     unit = service.unit
     holders = [node for node, entry in facts.items() if service.vip in entry.get("addresses", ())]
-    states = {node: entry["outputs"][UNIT_STATE]["text"].strip() for node, entry in facts.items()}
+    states = _read_states(facts)
+    if failed_start := explain_failed_start(service, target, facts):
+        return failed_start
     if fault and holders == [target] and states[target] not in ("activating", "deactivating"):
         kept = f"{target} has kept {service.vip} while {unit} was {FAULTS[fault]}, so no check has had an effect"
         return f"{kept}. {_advise_on_check(service, fault)}"
-    for node, state in states.items():
-        if node != target and (state == "failed" or (node in holders and state != "active")):
-            return f"{unit} does not start on {node}: it is {state} there. See why: journalctl -u {unit}"
     if holders and target not in holders:
-        return f"{service.vip} has moved to {holders[0]}, but {unit} does not serve it there"
+        return (
+            f"{service.vip} has moved to {holders[0]}, but {unit} does not serve it there: it is {states[holders[0]]}"
+        )
     return ""
 
 

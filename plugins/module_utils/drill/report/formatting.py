@@ -102,9 +102,11 @@ def _explain_longest_outage(run: Run) -> str:
     outage_us = find_longest_outage_us(run)
     if not outage_us:
         return "no outage"
-    if "failure" in run or not all(outage["recovered"] for probe in run["probes"] for outage in probe["outages"]):
+    if not all(outage["recovered"] for probe in run["probes"] for outage in probe["outages"]):
         cause = run.get("failure", "The events in the report may show why")
         return f"{format_seconds(outage_us / 1000)}, and the cluster has not ended the outage. {cause}"
+    if "failure" in run:
+        return f"{format_seconds(outage_us / 1000)}. {run['failure']}"
     is_breached = any(row["measure"] == "outage_us" and row["result"] == "fail" for row in run["verdicts"])
     if is_breached and run.get("cause"):
         advice = "The events in the report show what took the time"

@@ -207,3 +207,11 @@ def test_with_a_generous_budget_the_auto_heal_timer_does_not_pass_for_a_check() 
     [stop] = [fault for fault in site.list_faults() if fault["id"] == "t-4"]
     [collect] = [entry.probe for _host, entry in site.requests if entry.probe and entry.probe["run_id"] == "t-4"][1:]
     assert 90 < collect["timeout"] < stop["max_seconds"] - 15
+
+
+def test_a_failed_start_is_named_also_if_the_auto_heal_timer_has_ended_the_outage() -> None:
+    whole = Site()
+    whole.play()
+    settling = [number for number, (_host, entry) in enumerate(whole.requests) if entry.state and entry.state.absent]
+    site = Site(failing=settling[2], inspection={"n2": ([], "failed")})
+    assert "nginx.service does not start on n2" in find_failure(site.play())
