@@ -46,7 +46,7 @@ def read_local_resources(
 def list_offers(cib: Element, active_vips: Collection[str], sockets: Sequence[Listener]) -> list[Offer]:
     """Return each active VIP with the services that are grouped or colocated with it, and their sockets."""
     primitives = list_primitives(cib.findall("configuration/resources/*"))
-    offers = []
+    offers: list[Offer] = []
     for vip in primitives:
         if vip.name not in active_vips:
             continue
