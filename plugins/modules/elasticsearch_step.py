@@ -50,6 +50,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from typing import TypedDict
 
+from ansible_collections.steadfast.ha.plugins.module_utils.health.settings import replace_password
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import raise_errors
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change import (
@@ -194,7 +195,11 @@ def change_password(module: NodeModule, node: LocalNode) -> StepResult:
         generated = read_secrets(node.service)
         node = replace(node, password=generated["password"])
         former_password = generated["former"]
-    return {"changed": secret_change.change_password(node, config, former_password)}
+    is_changed = secret_change.change_password(node, config, former_password)
+    # The command reads a generated password by itself.
+    if config["password"]:
+        replace_password("elasticsearch", config["service_name"], config["password"])
+    return {"changed": is_changed}
 
 
 STEPS: dict[str, Callable[[NodeModule, LocalNode], StepResult]] = {

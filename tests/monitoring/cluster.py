@@ -10,13 +10,14 @@ import os
 import re
 import time
 import urllib.parse
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
 import yaml
 from steadfast_examples import ROOT, Example
+from steadfast_matrix.cluster import add_small_disks
 from steadfast_matrix.load import find_vip
 
 PAGE = ROOT / "docs" / "systems" / "monitoring.md"
@@ -50,6 +51,7 @@ class MonitoredExample(Example):
 
     def build(self) -> None:
         self.boot()
+        add_small_disks(self)
         self.check_playbook(str(Path(__file__).with_name("prepare.yml")), by_lab=True)
         self.provision()
 
@@ -69,6 +71,11 @@ class MonitoredExample(Example):
         self.write_file("client", "/etc/prometheus/prometheus.yml", json.dumps(settings))
         self.run("client", "systemctl restart prometheus")
         wait_for(lambda: self.lab.execute("client", "python3", "-c", _GET, "/-/ready")[0] == 0, "Prometheus")
+
+    def keep_variables(self, variables: Mapping[str, object]) -> None:
+        """Give them to all later runs."""
+        path = self.directory / "variables.yml"
+        path.write_text(json.dumps({**yaml.safe_load(path.read_text(encoding="utf-8")), **variables}), encoding="utf-8")
 
     def run(self, node: str, script: str) -> str:
         """Return the output of a shell script. Raises RuntimeError if it fails."""
@@ -109,6 +116,21 @@ class MonitoredExample(Example):
         nodes = [node for node in self.nodes if self.lab.power_state(node) == "on"]
         with ThreadPoolExecutor(len(nodes)) as pool:
             return dict(zip(nodes, pool.map(lambda node: self.lab.execute(node, "steadfast-health"), nodes)))
+
+    def is_green(self) -> bool:
+        """Return whether the command is ok, or only warns, on each node that has power."""
+        return all(code < 2 for code, _text in self.ask_nodes().values())
+
+    def verify(self) -> str:
+        """Return the error of verify, or ''. It does not wait for a node to recover. Raises RuntimeError."""
+        for system in self.systems:
+            code, output = self.run_playbook(f"steadfast.ha.{system}_verify", "-e", "cluster_wait=1")
+            if code:
+                reason = re.search(r"(?s)=== Stopped =+\n(.*?)\nfatal: ", output)
+                if not reason:
+                    raise RuntimeError(f"verify has failed without a verdict:\n{output[-3000:]}")
+                return reason[1]
+        return ""
 
     def describe_nodes(self) -> str:
         return "\n".join(output for _code, output in self.ask_nodes().values())

@@ -10,12 +10,11 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 import pytest
-from steadfast_matrix.cells import SYSTEMS, list_cells
 from steadfast_verbs import open_example
 
 from tests.monitoring.cluster import MonitoredExample, read_page_blocks
 from tests.monitoring.losses import LOSSES
-from tests.monitoring.matrix_faults import KINDS
+from tests.monitoring.matrix_faults import list_lasting_cells
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
@@ -25,7 +24,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     if "loss" in metafunc.fixturenames:
         metafunc.parametrize("loss", LOSSES[system], ids=lambda loss: f"{system}-{loss.name}")
     elif "cell" in metafunc.fixturenames:
-        cells = [cell for cell in list_cells(SYSTEMS[system]) if cell.fault.kind in KINDS]
+        cells = list_lasting_cells(system)
         metafunc.parametrize("cell", cells, ids=lambda cell: f"{system}-{cell.fault.name}-{cell.node}")
     else:
         only = metafunc.definition.get_closest_marker("only_for")
@@ -43,12 +42,18 @@ def system() -> str:
 def built_example(pytestconfig: pytest.Config) -> Iterator[MonitoredExample]:
     monitored = MonitoredExample(pytestconfig.getoption("--system"), "monitoring", read_page_blocks()[0])
     with open_example(monitored):
-        monitored.start_prometheus()
         yield monitored
 
 
+@pytest.fixture(scope="module")
+def watched_example(built_example: MonitoredExample) -> Iterator[MonitoredExample]:
+    built_example.start_prometheus()
+    yield built_example
+    built_example.run("client", "systemctl stop prometheus")
+
+
 @pytest.fixture
-def example(built_example: MonitoredExample) -> MonitoredExample:
-    """The cluster, without an alert."""
-    built_example.wait_until_calm()
-    return built_example
+def example(watched_example: MonitoredExample) -> MonitoredExample:
+    """The cluster with Prometheus, without an alert."""
+    watched_example.wait_until_calm()
+    return watched_example

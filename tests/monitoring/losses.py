@@ -14,8 +14,14 @@ from tests.monitoring.cluster import MonitoredExample
 
 POWER = "power"
 _REDIS = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) redis-cli"
-#: sets $port to that of a replica
-_REPLICA = f"port=$(for p in 7000 7001; do {_REDIS} -p $p role | grep -q '^slave' && echo $p; done | head -n 1)"
+
+
+def format_port_search(role: str) -> str:
+    """Return a shell command that sets $port to that of a local Redis with this role."""
+    return f"port=$(for p in 7000 7001; do {_REDIS} -p $p role | grep -q '^{role}' && echo $p; done | head -n 1)"
+
+
+_REPLICA = format_port_search("slave")
 
 
 class Loss(NamedTuple):

@@ -7,20 +7,46 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Iterator
 
-from steadfast_matrix.cells import SERVING, Cell
+from steadfast_examples import format_elasticsearch_request
+from steadfast_matrix.cells import SERVING, SYSTEMS, Cell, list_cells
 
 from tests.monitoring.cluster import MonitoredExample
+from tests.monitoring.losses import format_port_search
 
-#: A full disk needs the disks of the matrix. The other kinds end the node, or end by themselves.
-KINDS = ("service_stop", "process_kill", "freeze", "unplug", "cut")
-_UNITS = {"redis_cluster": "steadfast-redis@7000", "tomcat": "steadfast-tomcat@main"}
+#: The other kinds end the node, or end by themselves.
+_KINDS = ("service_stop", "process_kill", "freeze", "unplug", "cut", "disk_full")
 _DROP_ALL = "add table inet fault; add chain inet fault input { type filter hook input priority -10; policy drop; }"
+_FILLER = "/var/lib/filler"
+
+
+def list_lasting_cells(system: str) -> list[Cell]:
+    """Return the cells whose fault stays until it is healed, without those that only repeat another one."""
+    return [cell for cell in list_cells(SYSTEMS[system]) if cell.fault.kind in _KINDS and not _is_repetition(cell)]
+
+
+def _is_repetition(cell: Cell) -> bool:
+    """All Tomcats serve, and each machine of Redis has a master and a replica."""
+    if cell.node == SERVING:
+        return False
+    if cell.system.name == "tomcat":
+        return not cell.fault.drilled_system
+    return cell.system.name == "redis_cluster" and not cell.fault.name.startswith("daemon")
 
 
 def choose_node(example: MonitoredExample, cell: Cell) -> str:
-    """Without a VIP, all nodes serve."""
+    """The serving node has the VIP, or is the elected master."""
     nodes = list(example.groups["mod_jk" if cell.fault.drilled_system else example.system])
+    if example.system == "elasticsearch":
+        master = example.run(nodes[0], format_elasticsearch_request("_cat/master?h=node"))
+        nodes.sort(key=lambda node: node in master)
     return example.sort_by_vip(nodes)[-1 if cell.node == SERVING else 0]
+
+
+def _choose_unit(example: MonitoredExample, cell: Cell, node: str) -> str:
+    if example.system == "redis_cluster":
+        port = example.run(node, format_port_search("master" if cell.node == SERVING else "slave") + "; echo $port")
+        return f"steadfast-redis@{int(port)}"
+    return str(cell.fault.options.get("unit") or example.system.replace("tomcat", "steadfast-tomcat@main"))
 
 
 @contextlib.contextmanager
@@ -28,7 +54,7 @@ def hold_fault(example: MonitoredExample, cell: Cell, node: str) -> Iterator[Non
     """Keep the fault in force during the block."""
     fault = cell.fault
     lab = example.lab
-    unit = fault.options.get("unit") or _UNITS.get(example.system, example.system)
+    unit = _choose_unit(example, cell, node)
     repair = "true"
     if fault.kind == "unplug":
         lab.unplug(node, fault.cable)
@@ -37,6 +63,9 @@ def hold_fault(example: MonitoredExample, cell: Cell, node: str) -> Iterator[Non
     elif fault.kind == "cut":
         example.run(node, f"nft '{_DROP_ALL}; add rule inet fault input iif lo accept'")
         repair = "nft delete table inet fault"
+    elif fault.kind == "disk_full":
+        assert "No space left" in lab.execute(node, "sh", "-c", f"cat /dev/zero 2>&1 > {_FILLER}")[1]
+        repair = f"rm {_FILLER}"
     elif fault.kind == "freeze":
         example.run(node, f"systemctl kill --signal=STOP {unit}")
         repair = f"systemctl kill --signal=CONT {unit}"

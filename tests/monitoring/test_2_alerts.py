@@ -25,7 +25,6 @@ _CHANGES = {
     "tomcat": {"tomcat_unit_extra": "LimitNPROC=4096"},
     "elasticsearch": {"elasticsearch_unit_extra": "LimitNPROC=8192"},
 }
-_NO_WAIT = "redis_cluster_settle_timeout=10"
 #: in which each node is read, scraped and judged once more
 _ROUND_S = 20 if IS_QUICK else 100
 
@@ -47,7 +46,7 @@ def test_a_lost_standby_fires_and_its_repair_ends_that(example: MonitoredExample
         example.lab.power_off(node) if loss.start == POWER else example.run(node, loss.start)
     try:
         with ThreadPoolExecutor() as pool:
-            verification = pool.submit(example.run_playbook, f"steadfast.ha.{example.system}_verify", "-e", _NO_WAIT)
+            verification = pool.submit(example.verify)
             wait_for(lambda: "SteadfastNoStandby" in list_names(example, "firing"), "the alert")
             fired_s = time.time() - started
         alerts = example.list_alerts("firing")
@@ -58,7 +57,7 @@ def test_a_lost_standby_fires_and_its_repair_ends_that(example: MonitoredExample
     ended_s = example.wait_until_calm()
     print(f"fired after {fired_s:.0f} s, ended after {ended_s:.0f} s")
     assert fired_s < 300
-    assert verification.result()[0], "verify has to fail, too"
+    assert verification.result(), "verify has to fail, too"
     for alert in alerts:
         print(alert["labels"]["alertname"], alert["annotations"])
         assert alert["labels"]["alertname"] not in ("SteadfastNotServed", "SteadfastTwoHolders")
@@ -73,9 +72,7 @@ def test_a_rolling_change_under_load_fires_nothing(example: MonitoredExample) ->
     # The Redis of the lab has little memory.
     with run_client(example, program, {**settings, "keys": 1000}) as load:
         output = run_verb(example, "", **_CHANGES[example.system])
-    # Later runs must not take the change back.
-    variables = example.directory / "variables.yml"
-    variables.write_text(json.dumps({**example.variables, **_CHANGES[example.system]}), encoding="utf-8")
+    example.keep_variables(_CHANGES[example.system])
     time.sleep(_ROUND_S)
     example.wait_until_calm()
     assert re.search(r"(?m)^\S.* (restart|reload)", output)

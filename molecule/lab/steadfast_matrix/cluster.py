@@ -52,10 +52,15 @@ def build_cluster(example: Example) -> None:
         example.build()
         return
     example.boot()
+    add_small_disks(example)
+    example.provision()
+
+
+def add_small_disks(example: Example) -> None:
+    """Put /var/lib and /var/log of each node on a disk that a test can fill. Raises RuntimeError."""
     example.check_playbook(str(HERE / "steadfast_matrix" / "disks.yml"), by_lab=True)
     for node in example.nodes:
         example.lab.power_off(node)
         example.lab.power_on(node)
         if example.lab.execute(node, "mountpoint", "-q", "/var/lib")[0]:
             raise RuntimeError(f"{node} has not mounted its small disk. The host needs loop devices.")
-    example.provision()

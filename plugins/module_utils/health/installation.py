@@ -21,13 +21,13 @@ from . import layout
 from .drills import begin_drills, get_drills_path, read_drills
 from .settings import (
     Settings,
-    format_settings,
     get_metrics_path,
     get_settings_path,
     get_system,
     list_clusters,
     list_names,
     read_settings,
+    write_settings,
 )
 
 SERVICE_PATH = f"{systemd.ADMIN_DIR}/{layout.SERVICE}"
@@ -99,7 +99,7 @@ def install_command(run: Run, name: str, settings: Settings, files: Sequence[Fil
     renamed = [other for other in list_clusters(settings["system"]) if other != name and _is_same(other, settings)]
     former_files = [*map(get_settings_path, renamed), *map(_find_metrics_path, [name, *renamed])]
     make_directories(layout.SETTINGS_DIR, 0o700)
-    write_atomically(get_settings_path(name), format_settings(settings).encode(), 0o600)
+    write_settings(name, settings)
     for path in former_files:
         if path not in ("", get_metrics_path(name, settings)):
             _end_run(run)

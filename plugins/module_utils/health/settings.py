@@ -4,11 +4,12 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 from typing import Any, Optional, TypedDict, cast
 
 from ..host.client import Endpoint
-from ..host.files import read_text
+from ..host.files import read_text, write_atomically
 from ..host.process import HostError
 from ..programs.stored import format_stored, parse_stored
 from . import layout
@@ -74,3 +75,19 @@ def read_settings(name: str) -> Settings:
         return cast(Settings, {key: content[key] for key in Settings.__annotations__})
     except (ValueError, TypeError, KeyError):
         raise HostError(f"{path} is damaged. Run steadfast.ha.{get_system(name)}, which writes it again") from None
+
+
+def write_settings(name: str, settings: Settings) -> None:
+    """Raises OSError."""
+    write_atomically(get_settings_path(name), format_settings(settings).encode(), 0o600)
+
+
+def replace_password(system: str, service_name: str, password: str) -> None:
+    """Give the command the password that the inventory now has for a unit. Raises OSError."""
+    for name in list_clusters(system):
+        # The command reports a file that is damaged.
+        with contextlib.suppress(HostError):
+            settings = read_settings(name)
+            arguments = settings["arguments"]
+            if arguments["service_name"] == service_name:
+                write_settings(name, {**settings, "arguments": {**arguments, "password": password}})

@@ -12,7 +12,7 @@ from typing import Any
 import pytest
 from module_utils.health import installation, layout, plan
 from module_utils.health.drills import add_drill, read_drills
-from module_utils.health.settings import Settings, get_settings_path, list_names
+from module_utils.health.settings import Settings, get_settings_path, list_names, replace_password
 from module_utils.host import files
 from module_utils.pipeline.errors import ValidationError
 
@@ -120,3 +120,13 @@ def test_two_clusters_of_one_group_get_different_names() -> None:
     groups = {"web": ["a", "b", "c", "d"]}
     names = [plan.name_cluster("web", members, groups) for members in (["b", "a"], ["c", "d"], ["d", "c", "b", "a"])]
     assert names == ["web-a", "web-c", "web"]
+
+
+@pytest.mark.parametrize(("unit", "former", "expected"), [("es", "a", "b"), ("other", "a", "a"), ("es", "", "b")])
+def test_a_rotation_leaves_what_the_next_run_would_write(
+    node: Node, settings: Settings, unit: str, former: str, expected: str
+) -> None:
+    node.converge({**settings, "system": "elasticsearch", "arguments": {"service_name": unit, "password": former}})
+    replace_password("elasticsearch", "es", "b")
+    arguments = {"service_name": unit, "password": expected}
+    assert node.converge({**settings, "system": "elasticsearch", "arguments": arguments}) == []

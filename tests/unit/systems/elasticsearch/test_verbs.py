@@ -144,7 +144,7 @@ def test_each_verb_runs_its_own_tasks(verb: str, task: str) -> None:
 def test_a_new_password_is_set_without_a_new_certificate() -> None:
     cluster = FakeCluster(**SECURED).update_states(has_former_password=True)
     cluster.update_states(settings=cluster.start_run().render().nodes["es1"].config["settings"])
-    assert list_tasks("elasticsearch", plan(cluster, "rotate", secrets=["password"]), "rotate") == [
-        "note_writes",
-        "Replace the password",
-    ]
+    rotation = plan(cluster, "rotate", secrets=["password"])
+    assert list_tasks("elasticsearch", rotation, "rotate") == ["note_writes", "Replace the password"]
+    # Each node has the password for steadfast-health.
+    assert {step.host for step in rotation.steps if step.is_final} == set(cluster.states)

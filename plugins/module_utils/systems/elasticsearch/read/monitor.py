@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Mapping
 from typing import Any, cast
 
@@ -13,6 +14,7 @@ from ..config import service
 from ..rules.catalogue import RULES
 from ..rules.node import check_node
 from ..types import ServiceOptions, State
+from .kept_index import find_write_error
 from .local import LocalNode, locate_node
 from .members import list_members, list_served
 from .secrets import add_generated_login
@@ -20,13 +22,14 @@ from .state import read_state
 
 
 def _read_state(node: Inspector, arguments: Mapping[str, Any]) -> State:
-    """It writes no test document: each would create an index, and so give work to the master."""
     unit = service.Service.from_options(cast(ServiceOptions, arguments))
     local = LocalNode(node.run, arguments["user"], arguments["password"] or "", unit)
     local = add_generated_login(locate_node(local))
     node.hide(local.password)
     state = read_state(local, check_node, 0, USUAL_PARTS)
     state["unreplicated_patterns"] = arguments["unreplicated_patterns"]
+    if state["master"]:
+        state["write_error"] = find_write_error(local.client, state, state["version"], int(time.time()))
     return state
 
 
@@ -47,7 +50,6 @@ MONITOR: Monitor[State] = Monitor(
         *COMPARING_RULES,
         "clients-not-served",
         "two-clusters",
-        "write-fails",
         "members-collide",
         "seed-hosts-incomplete",
         "master-count",

@@ -24,19 +24,34 @@ def check_write(client: Client, timeout_s: float = 30) -> None:
 
     Raises Unreachable and ApiError, and ValidationError if no index can be created.
     """
+    index = f"{VERIFY_PREFIX}{secrets.token_hex(4)}"
+    try:
+        create_index(client, index, timeout_s)
+        write_document(client, index, timeout_s)
+        client.call("GET", f"/_cluster/health/{index}", None, {"wait_for_no_initializing_shards": "true"}, timeout_s)
+        # reads go to the copies in turn, unless they name one
+        for copy in client.call("GET", f"/{index}/_search_shards")["shards"][0]:
+            client.call("GET", f"/{index}/_doc/1", query={"preference": f"_prefer_nodes:{copy['node']}"})
+    finally:
+        client.call("DELETE", f"/{index}", query={"ignore_unavailable": "true"}, extra_timeout_s=30)
+
+
+def create_index(client: Client, index: str, timeout_s: float, *, is_hidden: bool = False) -> None:
+    """Raises Unreachable and ApiError, and ValidationError if no index can be created."""
     if read_settings(client).get(ALLOCATION, "").lower() == "none":
         raise ValidationError(f"writes to new indices fail. Remove the cluster setting {ALLOCATION}: none")
-    index = f"/{VERIFY_PREFIX}{secrets.token_hex(4)}"
-    try:
-        settings = {"number_of_shards": 1, "auto_expand_replicas": "0-1"}
-        client.call("PUT", index, {"settings": settings}, extra_timeout_s=timeout_s)
-        client.call("PUT", f"{index}/_doc/1", {"number": 1}, extra_timeout_s=timeout_s)
-        client.call("GET", f"/_cluster/health{index}", None, {"wait_for_no_initializing_shards": "true"}, timeout_s)
-        # reads go to the copies in turn, unless they name one
-        for copy in client.call("GET", f"{index}/_search_shards")["shards"][0]:
-            client.call("GET", f"{index}/_doc/1", query={"preference": f"_prefer_nodes:{copy['node']}"})
-    finally:
-        client.call("DELETE", index, query={"ignore_unavailable": "true"}, extra_timeout_s=30)
+    settings = {"number_of_shards": 1, "auto_expand_replicas": "0-1", **({"hidden": True} if is_hidden else {})}
+    client.call("PUT", f"/{index}", {"settings": settings}, _limit_wait(timeout_s), timeout_s)
+
+
+def write_document(client: Client, index: str, timeout_s: float = 0) -> None:
+    """Raises Unreachable and ApiError."""
+    client.call("PUT", f"/{index}/_doc/1", {"number": 1}, _limit_wait(timeout_s), timeout_s)
+
+
+def _limit_wait(timeout_s: float) -> dict[str, str]:
+    """The server gives up before the client does. So its answer says what it has waited for."""
+    return {"timeout": f"{timeout_s + 8:.0f}s"}
 
 
 def note_writes(node: LocalNode) -> None:

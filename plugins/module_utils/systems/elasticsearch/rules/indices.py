@@ -199,7 +199,7 @@ _WRITE_FAILS: ElasticsearchRule = Rule(
     "service",
     needs=["runtime"],
     check=_check_writes,
-    title="A test write through a node fails during a change",
+    title="A test write through a node fails",
     consequence="Its clients cannot write either",
     remedy="Read the answer, and the log of the node",
     source="a request on the node",

@@ -120,7 +120,7 @@ def _plan_generated_stage(cluster: ElasticsearchCluster, hosts: Sequence[str], s
 
 
 def _set_password(node: ElasticsearchNode) -> Step:
-    """Return the step that gives the cluster its new password, and writes it into the keystore of this node."""
+    """Return the step that gives the cluster its new password, and this node's keystore and steadfast-health."""
     action = f"set the password of {node.params['user']}"
     clients = "the former password stops working at once"
     arguments = Password(former=node.params["former_password"])
@@ -203,9 +203,9 @@ def _plan_password(cluster: ElasticsearchCluster, master: str, hosts: list[str])
     user = cluster.shared_params["user"]
     is_pending = cluster.nodes[master].state["has_former_password"]
     steps = []
-    if is_pending:
-        steps.append(_set_password(cluster.nodes[master]))
     for node in (cluster.nodes[host] for host in hosts):
+        if is_pending:
+            steps.append(_set_password(node))
         if f"keystore: {BOOTSTRAP_PASSWORD}" in node.validation["reasons"]:
             action = f"write {BOOTSTRAP_PASSWORD} into the keystore"
             arguments = Password(former=node.params["former_password"])

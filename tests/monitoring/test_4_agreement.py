@@ -1,0 +1,50 @@
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""For the faults of the matrix, verify fails if and only if the command is critical or unknown on some node."""
+
+from __future__ import annotations
+
+import contextlib
+import time
+
+import pytest
+from steadfast_matrix.cells import Cell
+from steadfast_verbs import run_verb
+
+from tests.monitoring.cluster import MonitoredExample, wait_for
+from tests.monitoring.matrix_faults import choose_node, hold_fault
+
+#: until the cluster has noticed a fault. Verify needs some more seconds to start.
+_NOTICE_S = 8
+#: The cluster may repair a fault between the two.
+_TRIES = 3
+
+
+@pytest.fixture
+def healthy_example(built_example: MonitoredExample) -> MonitoredExample:
+    """The cluster after the last fault. Only a run gives the masters of Redis a machine each again."""
+    deadline = time.monotonic() + 120
+    while not built_example.is_green():
+        answers = built_example.describe_nodes()
+        assert time.monotonic() < deadline, answers
+        if "masters-on-one-machine" in answers:
+            run_verb(built_example, "")
+        time.sleep(1)
+    return built_example
+
+
+def test_the_command_agrees_with_verify(healthy_example: MonitoredExample, cell: Cell) -> None:
+    example = healthy_example
+    with hold_fault(example, cell, choose_node(example, cell)):
+        with contextlib.suppress(TimeoutError):
+            wait_for(lambda: not example.is_green(), "the fault to show", _NOTICE_S)
+        for _try in range(_TRIES):
+            error = example.verify()
+            answers = example.ask_nodes()
+            complaints = [text for code, text in answers.values() if code >= 2]
+            print(f"verify: {error or 'passed'}", *(text for _code, text in answers.values()), sep="\n")
+            # The page names this difference.
+            is_stop_survived = cell.fault.kind == "service_stop" and "stopped by hand" in "".join(complaints)
+            if bool(complaints) == bool(error) or is_stop_survived:
+                return
+    pytest.fail("The command and verify differ")
