@@ -420,6 +420,8 @@ releases:
         names a service that the drill does not find.
       - drill - the probes ``http`` and ``command`` ask less often if their answers
         are slow. A probe that asks too seldom for its budget is inconclusive.
+      - elasticsearch - ``steadfast-health`` keeps one hidden index with one document,
+        ``steadfast-verify-health-*``, for its test write.
       - elasticsearch - if a setting changes that acts only on the master, a changed
         node becomes the master before the former one restarts.
       - elasticsearch - the plan also has rows for the removal of secrets, for declared

@@ -13,3 +13,4 @@ major_changes:
 minor_changes:
   - drill - a series notes its time and its result on the nodes, for ``steadfast-health``.
   - keepalived - ``examples/prometheus/keepalived-exporter.conf`` lets an exporter read the status files in the sandbox.
+  - elasticsearch - ``steadfast-health`` keeps one hidden index with one document, ``steadfast-verify-health-*``, for its test write.

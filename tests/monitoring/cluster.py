@@ -111,11 +111,12 @@ class MonitoredExample(Example):
             alerts = [alert["annotations"]["summary"] for alert in self.list_alerts("pending", "firing")]
             raise TimeoutError(f"{error}: {alerts}\n{self.describe_nodes()}") from None
 
-    def ask_nodes(self) -> dict[str, tuple[int, str]]:
+    def ask_nodes(self, *options: str) -> dict[str, tuple[int, str]]:
         """Return exit code and output of the command on each node that has power."""
         nodes = [node for node in self.nodes if self.lab.power_state(node) == "on"]
         with ThreadPoolExecutor(len(nodes)) as pool:
-            return dict(zip(nodes, pool.map(lambda node: self.lab.execute(node, "steadfast-health"), nodes)))
+            answers = pool.map(lambda node: self.lab.execute(node, "steadfast-health", *options), nodes)
+            return dict(zip(nodes, answers))
 
     def is_green(self) -> bool:
         """Return whether the command is ok, or only warns, on each node that has power."""

@@ -23,7 +23,7 @@ _CHANGES = {
     "pacemaker": {"pacemaker_environment": {"PCMK_logpriority": "info"}},
     "redis_cluster": {"redis_cluster_unit_extra": "LimitNPROC=4096"},
     "tomcat": {"tomcat_unit_extra": "LimitNPROC=4096"},
-    "elasticsearch": {"elasticsearch_unit_extra": "LimitNPROC=8192"},
+    "elasticsearch": {"elasticsearch_limit_nproc": 8192},
 }
 #: in which each node is read, scraped and judged once more
 _ROUND_S = 20 if IS_QUICK else 100

@@ -18,16 +18,21 @@ def ask(example: MonitoredExample, path: str, body: object = None, method: str |
     return example.run(example.nodes[0], format_elasticsearch_request(path, json.dumps(body) if body else "", method))
 
 
+def wait_for_document(example: MonitoredExample) -> None:
+    search = "steadfast-verify-*/_search?expand_wildcards=all"
+    wait_for(lambda: "steadfast-verify-health" in ask(example, search), "the test document")
+
+
 def test_clients_do_not_find_the_test_document(example: MonitoredExample) -> None:
-    wait_for(lambda: "steadfast-verify-health" in ask(example, "steadfast-verify-*/_search?expand_wildcards=all"), "it")
+    wait_for_document(example)
     assert "steadfast-verify" not in ask(example, "_search?q=number:1")
 
 
 def test_a_write_that_fails_without_a_block_fires(example: MonitoredExample) -> None:
-    """A pipeline that refuses each document, on all indices."""
+    """All indices name a pipeline that does not exist."""
+    wait_for_document(example)
     settings = "*,-.*/_settings?expand_wildcards=all"
-    ask(example, "_ingest/pipeline/refuse", {"processors": [{"fail": {"message": "planted"}}]}, "PUT")
-    ask(example, settings, {"final_pipeline": "refuse"}, "PUT")
+    ask(example, settings, {"final_pipeline": "missing"}, "PUT")
     try:
         assert all(code == 2 and "write-fails" in text for code, text in example.ask_nodes().values())
         wait_for(lambda: example.query('ALERTS{alertname="SteadfastNotServed",alertstate="firing"}'), "the alert")

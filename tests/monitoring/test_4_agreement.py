@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import contextlib
+import json
 import time
 
 import pytest
@@ -16,6 +17,8 @@ from tests.monitoring.matrix_faults import choose_node, hold_fault
 
 #: until the cluster has noticed a fault. Verify needs some more seconds to start.
 _NOTICE_S = 8
+#: Elasticsearch looks at its disks every 30 s.
+_DISK_NOTICE_S = 45
 #: The cluster may repair a fault between the two.
 _TRIES = 3
 
@@ -33,18 +36,33 @@ def healthy_example(built_example: MonitoredExample) -> MonitoredExample:
     return built_example
 
 
+def _has_two_holders(example: MonitoredExample) -> bool:
+    """Return whether the facts say so that the alert rules join."""
+    held = [
+        service["name"]
+        for _code, text in example.ask_nodes("--json").values()
+        for cluster in json.loads(text)["clusters"]
+        if cluster["verdict"]
+        for service in cluster["verdict"]["services"]
+        if service["is_held"]
+    ]
+    return len(held) > len(set(held))
+
+
 def test_the_command_agrees_with_verify(healthy_example: MonitoredExample, cell: Cell) -> None:
     example = healthy_example
+    notice_s = _DISK_NOTICE_S if (example.system, cell.fault.kind) == ("elasticsearch", "disk_full") else _NOTICE_S
     with hold_fault(example, cell, choose_node(example, cell)):
         with contextlib.suppress(TimeoutError):
-            wait_for(lambda: not example.is_green(), "the fault to show", _NOTICE_S)
+            wait_for(lambda: not example.is_green(), "the fault to show", notice_s)
         for _try in range(_TRIES):
             error = example.verify()
             answers = example.ask_nodes()
             complaints = [text for code, text in answers.values() if code >= 2]
             print(f"verify: {error or 'passed'}", *(text for _code, text in answers.values()), sep="\n")
-            # The page names this difference.
+            # The page names these two differences.
+            is_split = bool(error) and not complaints and _has_two_holders(example)
             is_stop_survived = cell.fault.kind == "service_stop" and "stopped by hand" in "".join(complaints)
-            if bool(complaints) == bool(error) or is_stop_survived:
+            if bool(complaints) == bool(error) or is_split or is_stop_survived:
                 return
     pytest.fail("The command and verify differ")

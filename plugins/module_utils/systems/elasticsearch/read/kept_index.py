@@ -20,22 +20,24 @@ from .writes import create_index, write_document
 _PREFIX = f"{VERIFY_PREFIX}health-"
 #: A new index shows that indices can be created, and is never too old for an upgrade.
 _LIFETIME_S = 86400
-#: Before that, the searches of clients would find the document.
-_HIDDEN_SINCE = (7, 7)
+#: Before that, a write to an index that was just deleted would create one that is not hidden.
+_OLDEST_VERSION = (7, 10)
+_NOT_FOUND = "index_not_found_exception"
 
 
 def find_write_error(client: Client, view: View, version: str, now: int) -> str:
     """Write through this node, and return why that fails, or ''. ``now``: seconds since 1970."""
-    if tuple(map(int, re.findall(r"\d+", version))) < _HIDDEN_SINCE:
+    if tuple(map(int, re.findall(r"\d+", version))) < _OLDEST_VERSION:
         return ""
     indices = sorted(name for name in view["index_versions"] if re.fullmatch(rf"{_PREFIX}\d+", name))
     try:
         if view["master"] == view["name"]:
             _write_as_master(client, indices, now)
         elif indices:
-            write_document(client, indices[-1])
+            write_document(client, _name_alias(indices[-1]), 0, is_alias=True)
     except (Unreachable, ApiError, ValidationError) as error:
-        return str(error)
+        is_just_deleted = isinstance(error, ApiError) and error.kind == _NOT_FOUND
+        return "" if is_just_deleted else str(error)
     return ""
 
 
@@ -45,17 +47,22 @@ def _write_as_master(client: Client, indices: list[str], now: int) -> None:
     index = fresh[-1] if fresh else f"{_PREFIX}{now}"
     try:
         if not fresh:
-            create_index(client, index, 0, is_hidden=True)
-        write_document(client, index)
+            create_index(client, index, 0, _name_alias(index))
+        write_document(client, _name_alias(index), 0, is_alias=True)
     except ApiError as error:
-        # An index without a copy would keep the cluster red. The next run creates another one.
-        if error.status == 503 or error.kind == "index_closed_exception":
+        # An index without a copy would keep the cluster red, and one without its alias is of no use.
+        # The next run creates another one.
+        if error.status == 503 or error.kind in (_NOT_FOUND, "index_closed_exception"):
             _delete_index(client, index)
         raise
     # The other nodes write to the last one. So the former index stays until the run after this one.
     for name in indices if fresh else ():
         if name != index:
             _delete_index(client, name)
+
+
+def _name_alias(index: str) -> str:
+    return f"{index}-alias"
 
 
 def _delete_index(client: Client, index: str) -> None:

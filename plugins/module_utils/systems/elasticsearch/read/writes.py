@@ -36,17 +36,21 @@ def check_write(client: Client, timeout_s: float = 30) -> None:
         client.call("DELETE", f"/{index}", query={"ignore_unavailable": "true"}, extra_timeout_s=30)
 
 
-def create_index(client: Client, index: str, timeout_s: float, *, is_hidden: bool = False) -> None:
-    """Raises Unreachable and ApiError, and ValidationError if no index can be created."""
+def create_index(client: Client, index: str, timeout_s: float, hidden_alias: str = "") -> None:
+    """With ``hidden_alias``, no wildcard matches it. Raises Unreachable, ApiError and ValidationError."""
     if read_settings(client).get(ALLOCATION, "").lower() == "none":
         raise ValidationError(f"writes to new indices fail. Remove the cluster setting {ALLOCATION}: none")
-    settings = {"number_of_shards": 1, "auto_expand_replicas": "0-1", **({"hidden": True} if is_hidden else {})}
-    client.call("PUT", f"/{index}", {"settings": settings}, _limit_wait(timeout_s), timeout_s)
+    settings = {"number_of_shards": 1, "auto_expand_replicas": "0-1"}
+    body: dict[str, object] = {"settings": settings}
+    if hidden_alias:
+        body = {"settings": {**settings, "hidden": True}, "aliases": {hidden_alias: {"is_hidden": True}}}
+    client.call("PUT", f"/{index}", body, _limit_wait(timeout_s), timeout_s)
 
 
-def write_document(client: Client, index: str, timeout_s: float = 0) -> None:
-    """Raises Unreachable and ApiError."""
-    client.call("PUT", f"/{index}/_doc/1", {"number": 1}, _limit_wait(timeout_s), timeout_s)
+def write_document(client: Client, target: str, timeout_s: float, *, is_alias: bool = False) -> None:
+    """With ``is_alias``, the server creates no index if the target is gone. Raises Unreachable and ApiError."""
+    query = {**_limit_wait(timeout_s), **({"require_alias": "true"} if is_alias else {})}
+    client.call("PUT", f"/{target}/_doc/1", {"number": 1}, query, timeout_s)
 
 
 def _limit_wait(timeout_s: float) -> dict[str, str]:
