@@ -13,12 +13,12 @@ from steadfast_examples import format_elasticsearch_request
 from tests.monitoring.cluster import MonitoredExample
 
 POWER = "power"
-_REDIS = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) redis-cli"
+REDIS = "REDISCLI_AUTH=$(cat /etc/steadfast-redis/password) redis-cli"
 
 
 def format_port_search(role: str) -> str:
     """Return a shell command that sets $port to that of a local Redis with this role."""
-    return f"port=$(for p in 7000 7001; do {_REDIS} -p $p role | grep -q '^{role}' && echo $p; done | head -n 1)"
+    return f"port=$(for p in 7000 7001; do {REDIS} -p $p role | grep -q '^{role}' && echo $p; done | head -n 1)"
 
 
 _REPLICA = format_port_search("slave")
@@ -85,8 +85,8 @@ LOSSES: Mapping[str, Sequence[Loss]] = {
         Loss(
             "replica-locked-out",
             _list_replica_host,
-            f"{_REPLICA}; {_REDIS} -p $port config set masterauth wrong; {_REDIS} -p $port client kill type master",
-            f"{_REPLICA}; tr -d '\\n' < /etc/steadfast-redis/password | {_REDIS} -p $port -x config set masterauth",
+            f"{_REPLICA}; {REDIS} -p $port config set masterauth wrong; {REDIS} -p $port client kill type master",
+            f"{_REPLICA}; tr -d '\\n' < /etc/steadfast-redis/password | {REDIS} -p $port -x config set masterauth",
         ),
     ),
     "pacemaker": (

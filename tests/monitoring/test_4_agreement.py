@@ -6,13 +6,14 @@ from __future__ import annotations
 
 import contextlib
 import json
+import re
 import time
 
 import pytest
 from steadfast_matrix.cells import Cell
-from steadfast_verbs import run_verb
 
 from tests.monitoring.cluster import MonitoredExample, wait_for
+from tests.monitoring.losses import REDIS
 from tests.monitoring.matrix_faults import choose_node, hold_fault
 
 #: until the cluster has noticed a fault. Verify needs some more seconds to start.
@@ -25,13 +26,14 @@ _TRIES = 3
 
 @pytest.fixture
 def healthy_example(built_example: MonitoredExample) -> MonitoredExample:
-    """The cluster after the last fault. Only a run gives the masters of Redis a machine each again."""
+    """The cluster after the last fault. Redis does not spread its masters by itself, so this follows the remedy."""
     deadline = time.monotonic() + 120
     while not built_example.is_green():
         answers = built_example.describe_nodes()
         assert time.monotonic() < deadline, answers
-        if "masters-on-one-machine" in answers:
-            run_verb(built_example, "")
+        if replica := re.search(r"send CLUSTER FAILOVER to ([\d.]+):(\d+)", answers):
+            command = f"{REDIS} -h {replica[1]} -p {replica[2]} cluster failover"
+            built_example.lab.execute(built_example.nodes[0], "sh", "-c", command)
         time.sleep(1)
     return built_example
 
