@@ -404,9 +404,12 @@ releases:
         a harm, all Tomcats and balancers that it has changed go back, and not only
         the one that has failed. See ``docs/systems/tomcat-changes.md``.
       minor_changes:
-      - all roles - a run with nothing to do makes one module call less on each node.
+      - all roles - a run with nothing to do takes no lock, and makes two module calls
+        on each node. All clusters are read, planned and verified together.
       - all roles - each task that changes a node has a row in the plan. So some plans
         have more rows than before, for the same work.
+      - all roles - if the change of one cluster does harm, the run changes no later
+        cluster of that system.
       - all roles - the records on the nodes have a format number. A file of a newer
         version is refused, and no longer called damaged. See ``docs/stored-files.md``.
       - all systems - a gate that protects against an outage only warns if no client
@@ -446,6 +449,16 @@ releases:
         needs to fail. The plan prints that time, and marks what cannot be undone.
       - redis_cluster - a backup records the checksums of its snapshots, and a restore
         compares them first.
+      - rehearsal - ``rehearse run PLAYBOOK`` runs any playbook on a kept twin while
+        a client watches. ``shell``, ``list`` and ``remove`` manage kept twins.
+      - rehearsal - ``shared`` in ``rehearsal.yml`` gives all machines of a twin one
+        directory.
+      - rehearsal - the installed collection has the command ``rehearsal/rehearse``,
+        which uses your own Ansible. It needs no clone. See ``docs/rehearse.md``.
+      - rehearsal - with ``--from``, ``report.md`` is a short text for a merge request.
+        It has both commits, what clients noticed, the plan, the changed tasks and
+        their diffs. The chart shows the whole run. A change that was taken back fails,
+        also if a play rescues it.
       - tomcat - the balancer that holds a VIP gets its new files after the others.
       - tomcat - the plan also has rows for the update of workers on a balancer whose
         files stay, for the drain and the secrets of a Tomcat that leaves, and for
@@ -481,6 +494,7 @@ releases:
     - 4.0.0-pacemaker-take-back.yml
     - 4.0.0-pacemaker.yml
     - 4.0.0-redis-take-back.yml
+    - 4.0.0-rehearsal.yml
     - 4.0.0-take-back-tomcat-elasticsearch.yml
     - 4.0.0-take-back.yml
     - 4.0.0-text.yml
