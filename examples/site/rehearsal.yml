@@ -4,5 +4,5 @@
 
 # For a rehearsal: what the inventory does not say. See docs/rehearse.md of steadfast.ha.
 variables:
-  # A stand-in, so that a rehearsal needs no Vault.
-  vault_cache_password: stand-in-1
+  # A stand-in, so that a rehearsal needs no Vault. Redis demands 16 characters.
+  vault_cache_password: stand-in-for-the-cache
