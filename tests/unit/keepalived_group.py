@@ -188,7 +188,9 @@ class Group:
         cluster = self.make_run().render()
         validations = {host: self._validate(host, node.config) for host, node in cluster.nodes.items()}
         return dataclasses.replace(
-            cluster.add_results(state=self.read_states(), validation=validations), request=Request(**request)
+            cluster.add_results(state=self.read_states(), validation=validations),
+            request=Request(**request),
+            variables={host: {"node_rollback_seconds": 45} for host in cluster.nodes},
         )
 
     def plan(self, *accepted: str, **request: Any) -> Plan:

@@ -32,6 +32,7 @@ NODE_OPTIONS: dict[str, Option] = {
     "node_manage_firewall": {"type": "bool"},
     "node_manage_hostname": {"type": "bool"},
     "node_stagger_updates": {"type": "bool"},
+    "node_rollback_seconds": {"type": "int"},
     "node_services": {"type": "dict"},
 }
 #: What Ansible puts before the error of one of our filters, which names the user's variable itself.

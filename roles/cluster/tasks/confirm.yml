@@ -15,5 +15,5 @@
 
 - name: Fail if the timer has undone the settings
   ansible.builtin.fail:
-    msg: The firewall or the kernel settings have cut Ansible off, and the timer of the node has undone them.
+    msg: The new settings have cut Ansible off, and the timer of the node has undone them.
   when: __cluster_confirmed.problems | length > 0

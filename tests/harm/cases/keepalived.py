@@ -64,6 +64,12 @@ HARMFUL = [
         word="the timer of the node has undone them",
         shows_on_standby=True,
     ),
+    HarmfulChange(
+        "rule_cuts_ansible_off",
+        {f"{WEB}/virtual_rules": ["ipproto 6 sport 22 blackhole"], "node_rollback_seconds": 20},
+        uses_ssh=True,
+        word="the timer of the node has undone them",
+    ),
 ]
 RIGHT = [
     Change("second_vip", {f"{WEB}/addresses/2": SECOND_VIP}, options=ENDS_SECOND_VIP),

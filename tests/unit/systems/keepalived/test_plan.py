@@ -42,6 +42,22 @@ def test_a_reload_goes_through_the_nodes_and_the_master_comes_last() -> None:
     assert (list_tasks("keepalived", plan), collect_arguments(plan, "watch")["n1"]["expected"]) == (["rolling"], {})
 
 
+@pytest.mark.parametrize(
+    "variables",
+    [
+        {"instances": [{**WEB, "virtual_routes": ["default via 192.0.2.1"]}]},
+        {"instances": [{**WEB, "virtual_rules": ["from 192.0.2.0/24 table 7"]}]},
+        {"extra": "static_routes {\n203.0.113.0/24 dev eth0\n}"},
+    ],
+)
+def test_each_node_sets_a_timer_before_it_gets_other_routes(variables: dict[str, Any]) -> None:
+    group = Group(2).start()
+    group.set_variables(**variables)
+    timer = "set a timer that undoes the next step after 45 s"
+    assert group.list_steps() == [("n2", timer), ("n2", "reload"), ("n1", timer), ("n1", "reload")]
+    assert list_tasks("keepalived", group.plan()) == ["rolling"]
+
+
 def test_a_restart_of_the_master_shows_what_clients_notice() -> None:
     group = Group().start()
     group.restart_reasons["n1"] = ["the settings of its unit have changed"]

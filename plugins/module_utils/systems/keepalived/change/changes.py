@@ -39,6 +39,7 @@ def decide_change(running: Optional[RunningConfig], new_document: Document) -> C
             split_brain_risks=[],
             synchronized_changes=[],
             removed=[],
+            changes_routes=False,
             newly_checked=[],
             trial_s=0,
             keeps_notify=bool(_list_notify_scripts(new_document)),
@@ -82,6 +83,7 @@ def decide_change(running: Optional[RunningConfig], new_document: Document) -> C
             *(f"the sync group of {name} gets a new instance" for name in regrouped),
         ],
         "removed": sorted(_list_servers_and_routes(running.document) - _list_servers_and_routes(new_document)),
+        "changes_routes": _list_routes(running.document) != _list_routes(new_document),
         "newly_checked": [old_name for old_name, _name, _checks in new_checks],
         "trial_s": max([compute_lvs_trial_s(running.document, new_document), *trials]),
         "keeps_notify": bool(notify_scripts) and notify_scripts <= _list_notify_scripts(new_document),
@@ -114,18 +116,25 @@ def _list_regrouped_instances(new_document: Document, existing_names: set[str]) 
 
 
 def _list_servers_and_routes(document: Document) -> set[str]:
-    """Return the virtual servers that have real servers, these, and the routes and rules of all instances."""
+    """Return the virtual servers that have real servers, these, and all routes and rules."""
     servers = find_all(document.statements, "virtual_server")
     servers = [server for server in servers if find_all(server.block, "real_server")]
     names = {" ".join(entry.words) for server in servers for entry in (server, *find_all(server.block, "real_server"))}
     names |= {
         f"virtual_server {' '.join(line.words)}" for line in merge_blocks(document.statements, "virtual_server_group")
     }
-    return names | {
+    return names | _list_routes(document)
+
+
+def _list_routes(document: Document) -> set[str]:
+    """Return the routes and rules that keepalived sets: always, or on the master of an instance."""
+    blocks = [("static", document.statements)]
+    blocks += [("virtual", instance.block) for instance in find_all(document.statements, "vrrp_instance")]
+    return {
         f"{kind} {' '.join(line.words)}"
-        for instance in find_all(document.statements, "vrrp_instance")
+        for prefix, block in blocks
         for kind in ("route", "rule")
-        for line in merge_blocks(instance.block, f"virtual_{kind}s")
+        for line in merge_blocks(block, f"{prefix}_{kind}s")
     }
 
 

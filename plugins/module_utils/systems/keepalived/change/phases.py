@@ -20,6 +20,7 @@ class Phase(BasePhase):
     LEFTOVERS = "leftovers", "install"
 
     RELOAD_TOGETHER = "reload_together"
+    ROUTE_TIMER = "route_timer"
     VERSION = "version"
     DATED_COPY = "dated_copy"
     #: The shared phases load and watch follow.

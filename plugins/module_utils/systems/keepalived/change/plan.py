@@ -28,6 +28,7 @@ from ..rules.runtime import list_ready_nodes, list_replicas
 from ..types import Config, KeepalivedCluster, KeepalivedNode, Params, Validation
 from .check import NOT_UNDERSTOOD, check_understood
 from .phases import Leftovers, Packages, Phase, ReloadTogether, SupportFiles
+from .timer import plan_timer
 from .transaction import compute_patience_s, is_upgrade
 
 RESTARTS_ALL = Gate(
@@ -137,6 +138,8 @@ def _plan_turns(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode]) 
     for node in changing:
         turn = Turn(node.host)
         write = _build_write_step(cluster, node, turn)
+        if node.validation["changes_routes"] and node.validation["action"] == "reload":
+            yield plan_timer(node, turn, cluster.variables[node.host]["node_rollback_seconds"])
         yield from _plan_files(node, write)
         if node.validation["action"] != "write":
             yield _plan_node_watch(cluster, node, write)
