@@ -66,7 +66,7 @@ HARMFUL = [
     ),
     HarmfulChange(
         "rule_cuts_ansible_off",
-        {f"{WEB}/virtual_rules": ["ipproto 6 sport 22 blackhole"], "node_rollback_seconds": 20},
+        {f"{WEB}/virtual_rules": ["ipproto 6 sport 22-22 blackhole"], "node_rollback_seconds": 20},
         uses_ssh=True,
         word="the timer of the node has undone them",
     ),
