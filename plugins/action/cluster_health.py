@@ -38,9 +38,10 @@ class ActionModule(StepAction):
     options: ClassVar[Mapping[str, Option]] = {"system": {"type": "str"}, "state": {"type": "dict"}}
 
     def run_step(self) -> Arguments:
-        return run_for_each_stage(self, ActionModule._judge_cluster)
+        return run_for_each_stage(self, ActionModule.judge_cluster)
 
-    def _judge_cluster(self) -> HealthResult:
+    def judge_cluster(self) -> HealthResult:
+        """Return the verdict about one cluster."""
         last: HealthResult = to_builtin(HEALTH.get(self.task_vars))
         # Only the clusters that have not settled were read again.
         if "cluster_is_repeated" in self.task_vars and last["verdict"] != "again":

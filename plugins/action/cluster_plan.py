@@ -64,9 +64,10 @@ class ActionModule(StepAction):
     _requires_connection = False
 
     def run_step(self) -> Arguments:
-        return run_for_each_stage(self, ActionModule._plan_cluster)
+        return run_for_each_stage(self, ActionModule.plan_cluster)
 
-    def _plan_cluster(self) -> PlanResult:
+    def plan_cluster(self) -> PlanResult:
+        """Return the plan of one cluster, or its refusal."""
         self._secrets: list[str] = []
         self._history = History(self)
         result: PlanResult = {

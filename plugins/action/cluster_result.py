@@ -35,14 +35,14 @@ class ActionModule(StepAction):
         verdicts = to_builtin({name: verdict for entry in earlier for name, verdict in entry["verdicts"].items()})
         end = EndResult(changed=False, verdicts=verdicts, statistic={}, ended=[], pending_hosts=[])
         for action in enter_each_stage(self):
-            if action._has_ended():
-                action._add_result(end)
+            if action.has_ended():
+                action.add_result(end)
         stages: list[Stage] = to_builtin(SCOPES.get(self.task_vars).get("stages", []))
         due = [stage for stage in stages if not (stage["may_change"] and stage["id"] in end["ended"])]
         end["due_hosts"] = [host for stage in due for host in stage["hosts"]]
         return end
 
-    def _has_ended(self) -> bool:
+    def has_ended(self) -> bool:
         """In a pass, a cluster may have stopped, or still need its turn."""
         if not self.current_pass:
             return True
@@ -52,7 +52,7 @@ class ActionModule(StepAction):
         hostvars = self.task_vars["hostvars"]
         return any(get_raw_variables(hostvars, host).get("__cluster_verified") == salt for host in self.hosts)
 
-    def _add_result(self, end: EndResult) -> None:
+    def add_result(self, end: EndResult) -> None:
         """Add the result of this cluster, and release its lock."""
         plan: PlanResult = to_builtin(PLAN.get(self.task_vars))
         health: HealthResult = to_builtin(HEALTH.get(self.task_vars))

@@ -23,9 +23,10 @@ class ActionModule(StepAction):
     _requires_connection = False
 
     def run_step(self) -> Arguments:
-        return run_for_each_stage(self, ActionModule._compute_values)
+        return run_for_each_stage(self, ActionModule.compute_cluster_values)
 
-    def _compute_values(self) -> ValuesResult:
+    def compute_cluster_values(self) -> ValuesResult:
+        """Return the values of one cluster, or its errors."""
         if find_lock_error(self) or not self.read_variable("cluster_needs_values", True):
             return {"skipped": True}
         try:

@@ -14,8 +14,7 @@
 
 - name: Plan, apply and verify, for all clusters of the play
   ansible.builtin.include_tasks:
-    # The default is for ansible-core 2.16, which reads this path again without the variables of a host.
-    file: ../../cluster/tasks/{{ 'check_keywords' if __cluster_member.keyword_error | default('') else 'all_clusters' }}.yml
+    file: ../../cluster/tasks/all_clusters.yml
     # A change must not go on after a refusal, or after a node has failed.
     apply: {tags: [always], ignore_errors: false, ignore_unreachable: false}
   vars:

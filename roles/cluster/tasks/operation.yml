@@ -3,9 +3,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # A verb, or verify.
-- name: Check the keywords of the play
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_keywords.yml"
-
 - name: Find the clusters of the play
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/sort.yml"
 

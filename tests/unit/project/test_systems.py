@@ -28,14 +28,16 @@ def test_the_table_has_every_system() -> None:
 
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_the_main_task_files_are_alike(system: str) -> None:
-    assert read_tasks(system, "main.yml") == read_tasks("heartbeat", "main.yml")
-    # A role may read something else first, and names its tasks in its own words.
+    # Pacemaker's plan needs a file of a host outside of its cluster.
+    main = re.sub(r"(?s)- name: Read what the plan needs of qnetd.*?\n\n", "", read_tasks(system, "main.yml"))
+    assert main == read_tasks("heartbeat", "main.yml")
+    # A role names its tasks in its own words.
     own_lines = r"(?m)^ *(- name:|#|module_defaults:|group/|block:).*\n"
     # Elasticsearch tests its files by a start, which the step validate must not make.
     own_lines += r"|^ *ansible.builtin.include_tasks: test_first.yml\n.*\n\n"
     tasks, heartbeat_tasks = (
         re.sub(own_lines, "", read_tasks(name, "cluster.yml") + read_tasks(name, "carry_out.yml"))
-        .partition("tasks/plan.yml")[2]
+        .partition("tasks/lock_plan.yml")[2]
         .split()
         for name in (system, "heartbeat")
     )

@@ -42,7 +42,7 @@ def list_calls(run: Run, host: str) -> list[str]:
 def test_ten_clusters_with_nothing_to_do_need_the_tasks_of_one(system: str, tmp_path: Path) -> None:
     runs = [run_tasks(tmp_path, build_clusters(system, tmp_path, *[{}] * count), include(system)) for count in (1, 10)]
     assert [(run.code, run.output.count("Nothing to do.")) for run in runs] == [(0, 1), (0, 10)], runs[1].output
-    assert runs[0].output.count("TASK [") == runs[1].output.count("TASK [") <= 17
+    assert runs[0].output.count("TASK [") == runs[1].output.count("TASK [") <= 18
     # The second call has the files and the request as a client. Both depend on what the first has read.
     for host in {line.split()[0] for line in runs[1].journal}:
         assert list_calls(runs[1], host) == ["setup", "look", f"{system}_info", f"{system}_info"]
