@@ -69,6 +69,7 @@ HARMFUL = [
         {f"{WEB}/virtual_rules": ["ipproto 6 sport 22-22 blackhole"], "node_rollback_seconds": 20},
         uses_ssh=True,
         word="the timer of the node has undone them",
+        limit_after_power_loss="the changed standby takes over and gets the rule when its timer has been stopped",
     ),
 ]
 RIGHT = [
