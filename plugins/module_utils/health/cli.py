@@ -41,8 +41,11 @@ def run_command_line(arguments: list[str]) -> int:
     os.chdir("/")
     if "--write" in arguments:
         return _write_result()
-    result = _find_result(is_last="--last" in arguments or os.geteuid() != 0)
+    is_last = "--last" in arguments or os.geteuid() != 0
+    result = _find_result(is_last=is_last)
     _print(format_result(result) if "--json" in arguments else format_text(result))
+    if is_last and "--json" not in arguments and not result["error"]:
+        _print(f"This is the result of the timer, {time.time() - result['time']:.0f} s ago. For a new one, use sudo.\n")
     return EXIT_CODES[result["status"]]
 
 

@@ -41,6 +41,8 @@ class PlaybookRun:
         self._sandbox = sandbox
         self._events = f"{name}.events"
         self.log = log_directory / f"{name}.log"
+        #: where a drill writes its report in the sandbox
+        self._drill_report = f"{EXCHANGE / name}/report.html"
         command = [
             *("ansible-playbook", f"--inventory={sandbox.repository.inventory}"),
             *(f"--extra-vars=@{EXCHANGE}/variables.json", *arguments),
@@ -73,7 +75,8 @@ class PlaybookRun:
                 is_running = self.process.poll() is None
                 lines, end, unfinished = (unfinished + log.read()).rpartition("\n")
                 if end:
-                    print(self._sandbox.mask(lines), flush=True)
+                    report = f"{self.log.parents[1]}/report.html"
+                    print(self._sandbox.mask(lines).replace(self._drill_report, report), flush=True)
                 time.sleep(_POLL_SECONDS if is_running else 0)
 
     def stop(self) -> None:

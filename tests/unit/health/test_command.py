@@ -117,6 +117,7 @@ def test_the_timer_prints_nothing_and_any_user_reads_its_result(machine: Node, r
     assert machine.run("--write") == (0, "")
     machine.add(status="ok")
     assert [machine.run(uid=1000)[0], machine.run("--last")[0], machine.run()[0]] == [2, 2, 0]
+    assert [" s ago" in text for _code, text in (machine.run(uid=1000), machine.run())] == [True, False]
     (metrics,) = (root / "metrics").iterdir()
     assert 'steadfast_health_status{system="keepalived",cluster="web",node="web1"} 2\n' in metrics.read_text()
     assert {os.stat(path).st_mode & 0o777 for path in (metrics, layout.RESULT)} == {0o644}

@@ -212,6 +212,8 @@ def test_each_variable_that_a_page_names_is_in_an_argument_spec() -> None:
         r"|ha_(clustermsg|config|logger|propagate|suspend)|node_(exporter|list)"
         # The page about typos shows some.
         r"|redis_cluster_(tls)?|keepalived_exporter_port|node"
+        # The drill gives it to a playbook of the user.
+        r"|lost_node"
     )
     unknown = [name for name in names - known if split_name(name).prefix or name in of_commands]
     assert [name for name in unknown if not others.fullmatch(name)] == []

@@ -125,8 +125,8 @@ def format_headline(report: Report) -> str:
         return f"The rehearsal has failed: {', '.join(failed)}"
     drills = [run for run in report["runs"] if not is_playbook(run)]
     parts = [_summarize_watch(report)] if "change" in report else []
-    parts += [_summarize_runs({**report, "runs": drills})] if drills else []
-    return f"The rehearsal has passed: {'; '.join(parts) or 'no drill was played'}"
+    parts.append(_summarize_runs({**report, "runs": drills}) if drills else "no drill was played")
+    return f"The rehearsal has passed: {'; '.join(parts)}"
 
 
 def is_playbook(run: Run) -> bool:

@@ -76,6 +76,11 @@ def test_one_screen_has_verdict_commits_clients_plan_tasks_and_drills(report: An
     assert "+new" not in lines
 
 
+def test_a_run_without_drills_does_not_read_like_a_whole_rehearsal(report: Any) -> None:
+    report["runs"] = [run for run in report["runs"] if run["fault"]["kind"] == "playbook"]
+    assert list_open_lines(report)[0].endswith("clients saw no outage; no drill was played")
+
+
 def test_what_the_drills_have_not_tried_is_never_folded(report: Any) -> None:
     checks = {"vip": "The health check was not tried: name the unit."}
     report["runs"][1]["not_tried"] = {"cluster": "keepalived", "checks": checks, "faults": ["a reboot"]}

@@ -44,7 +44,7 @@ def describe_drill(query: DrillQuery[State]) -> Profile:
         Effect.REJOIN: Bound(advert_s * 1000 + REACTION_MS, f"{advert}; two masters have to hear each other"),
     }
     if check_s:
-        cause = f"{format_timer('the time until the check fails', check_s * 1000)}, and {skew}"
+        cause = f"{format_timer('the longest time until the check fails', check_s * 1000)}, and {skew}"
         bounds[Effect.SERVICE] = Bound(limits["check_fault"], cause)
     firewall_ms = 1000 * delays["firewall"]
     if firewall_ms + limits["clean_stop"] > silence.outage_ms:
