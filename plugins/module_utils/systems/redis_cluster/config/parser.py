@@ -13,7 +13,7 @@ import posixpath
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cache, cached_property, lru_cache
+from functools import cache, cached_property
 from typing import Optional
 
 from ....parsing.budget import Budget, check_pattern
@@ -188,12 +188,6 @@ def normalize_name(directive: str) -> str:
 
 def split_words(line: str) -> list[str]:
     """Split a line into words, and resolve quotes and escapes. Raises ValueError for unbalanced quotes."""
-    return list(_split_words(line))
-
-
-# The files of all instances have nearly the same lines.
-@lru_cache(maxsize=1024)
-def _split_words(line: str) -> tuple[str, ...]:
     data = encode_text(line)
     words = []
     position = 0
@@ -205,7 +199,7 @@ def _split_words(line: str) -> tuple[str, ...]:
         single = (match["single"] or b"").replace(b"\\'", b"'")
         words.append(decode_text(match["plain"] + double + single))
         position = match.end()
-    return tuple(words)
+    return words
 
 
 def quote_word(word: str) -> str:

@@ -7,7 +7,6 @@ from __future__ import annotations
 import re
 import shlex
 from dataclasses import dataclass
-from functools import lru_cache
 from typing import Optional
 
 from ....parsing.text import BYTE_ORDER_MARK, unify_line_ends
@@ -64,8 +63,6 @@ class Service:
         return next((path for option, path in zip(words, words[1:]) if option == "--include"), "")
 
 
-# A plan reads the unit of each instance several times.
-@lru_cache(maxsize=1024)
 def parse_service(text: str, port: int, path: str = "") -> Service:
     """Parse the unit of the instance at ``port``. Like systemd, it skips lines that are not assignments."""
     by_name: dict[str, list[Setting]] = {}
