@@ -32,7 +32,7 @@ def test_a_slip_is_refused_first(tmp_path: Path, system: str, playbook: str, opt
     run = run_plays(tmp_path, build_cluster(system, tmp_path), plays, "-e", option)
     assert run.code
     assert message in " ".join(run.output.split())
-    assert {call.split()[1] for call in run.journal} <= {"setup", "lock"}
+    assert {call.split()[1] for call in run.journal} <= {"setup", "look", "lock"}
 
 
 def test_one_absent_member_needs_no_list_in_a_playbook_without_the_role(tmp_path: Path) -> None:

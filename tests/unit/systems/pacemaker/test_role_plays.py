@@ -55,7 +55,7 @@ def make_sandbox(directory: Path) -> PlaySandbox:
     watch = {"name": "Watch", **watch, "when": "cluster_watched == 'watch_join'"}
     sandbox.write(yaml.safe_dump([watch], sort_keys=False), "roles/cluster/tasks/watch.yml")
     # The tests bring the plan.
-    for name in ("plan", "end"):
+    for name in ("lock_plan", "plan", "end"):
         sandbox.write("[]", f"roles/cluster/tasks/{name}.yml")
     return sandbox
 
