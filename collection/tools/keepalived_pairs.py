@@ -20,6 +20,8 @@ _CHECK = "/usr/bin/systemctl is-active --quiet nginx"
 _ROUTER_ID = "{{ inventory_hostname }}-changed"
 #: It has the two collections that the public role uses.
 _COMMUNITY_PACKAGE = "ansible==15.1.0"
+#: Without them, keepalived refuses a file with a check.
+_PUBLIC_GLOBALS = ("enable_script_security", "script_user nobody nogroup")
 _PUBLIC_PLAY = {"hosts": "keepalived", "become": True, "roles": ["public"]}
 
 
@@ -45,7 +47,7 @@ class Pairs(UserExample):
     def setting(self) -> Mapping[str, object]:
         """The variables of a change that needs a reload."""
         if self.public_role:
-            return {"keepalived_global_defs": [f"router_id {_ROUTER_ID}"]}
+            return {"keepalived_global_defs": [*_PUBLIC_GLOBALS, f"router_id {_ROUTER_ID}"]}
         return {"keepalived_router_id": _ROUTER_ID}
 
     def write_inventory(self) -> None:
@@ -71,6 +73,7 @@ class Pairs(UserExample):
                 "keepalived_instances": [{**instance, "health_checks": [{"command": _CHECK}]}],
             }
         return {
+            "keepalived_global_defs": list(_PUBLIC_GLOBALS),
             "keepalived_scripts": {"web": {"check_script": _CHECK}},
             "keepalived_instances": {
                 "web": {
