@@ -61,7 +61,9 @@ class Pairs(UserExample):
             }
             for number, (name, hosts) in enumerate(self.groups.items())
         }
-        (self.directory / "variables.yml").write_text("{}", encoding="utf-8")
+        # On Debian 12, keepalived's test of this file ends by a signal, and the public role takes that for a refusal.
+        variables = {"keepalived_config_testable": False} if self.public_role else {}
+        (self.directory / "variables.yml").write_text(yaml.safe_dump(variables), encoding="utf-8")
         (self.directory / "inventory.yml").write_text(yaml.safe_dump({"keepalived": {"children": pairs}}), "utf-8")
         self._write_connections(lab)
 
