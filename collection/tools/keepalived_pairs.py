@@ -72,6 +72,8 @@ class Pairs(UserExample):
             instance = {"name": "web", "virtual_router_id": router_id, "addresses": [vip]}
             return {
                 "keepalived_group": name,
+                # The public role sets no firewall either.
+                "ha_accept": ["vrrp-open"],
                 "keepalived_instances": [{**instance, "health_checks": [{"command": _CHECK}]}],
             }
         return {
