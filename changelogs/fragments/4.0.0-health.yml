@@ -14,3 +14,7 @@ minor_changes:
   - drill - a series notes its time and its result on the nodes, for ``steadfast-health``.
   - keepalived - ``examples/prometheus/keepalived-exporter.conf`` lets an exporter read the status files in the sandbox.
   - elasticsearch - ``steadfast-health`` keeps one hidden index with one document, ``steadfast-verify-health-*``, for its test write.
+
+bugfixes:
+  - pacemaker - runs and verify waited without end for a frozen Pacemaker or corosync. They now fail after 30 s, and name the daemon.
+  - all roles - while a member is down, verify no longer offers ``ha_accept`` for other findings, which may be consequences.

@@ -18,7 +18,7 @@ from .limits import limit_memory, limit_time
 from .listeners import Listener, is_listening_at, read_listeners
 from .network import Interfaces, read_interfaces
 from .peers import is_unit_process
-from .process import HostError, Run
+from .process import TIME_LIMIT, HostError, Run
 from .process_table import Process, read_processes
 
 #: for all processes of one account, so that a user cannot use up the time of the host
@@ -26,7 +26,7 @@ ACCOUNT_LIMIT_S = 45
 _ROOT_LIMIT_S = 120
 _MEMORY_LIMIT_BYTES = 512 << 20
 _MAX_REASON_LENGTH = 500
-_PREFIX = ("env", "LC_ALL=C", "timeout", "--kill-after=5", "30")
+_PREFIX = ("env", "LC_ALL=C", *TIME_LIMIT)
 _ResultT = TypeVar("_ResultT")
 
 

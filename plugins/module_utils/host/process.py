@@ -21,6 +21,10 @@ ENV = ("env", f"PATH={PATH}", "LC_ALL=C")
 NEEDS_ROOT = "This needs root on the node: write 'become: true' into the play, or add --become to the command"
 #: The first word of a command whose exit code does not count.
 MAY_FAIL = "-"
+#: In front of a command that may hang. It then ends with the exit code ``TIMED_OUT``.
+TIME_LIMIT = ("timeout", "--kill-after=5", "30")
+#: the exit code of timeout(1)
+TIMED_OUT = 124
 _ResultT = TypeVar("_ResultT")
 
 

@@ -12,7 +12,7 @@ from ..trust.commands import describe_unsafe_command
 from . import systemd
 from .includes import describe_unsafe_config, list_config_paths
 from .nginx import run_nginx_test
-from .process import HostError, Run, read_arguments
+from .process import TIMED_OUT, HostError, Run, read_arguments
 
 #: the unit of a distribution's package -> the command that tests the files of that unit
 TEST_COMMANDS: Mapping[str, Sequence[str]] = {
@@ -28,8 +28,6 @@ _MAIN_FILES = {
     "httpd": "/etc/httpd/conf/httpd.conf",
 }
 _TIMEOUT_S = 10
-#: the exit code of timeout(1)
-_TIMED_OUT = 124
 NO_RESULT = "the test gave no result"
 
 
@@ -94,6 +92,6 @@ def _run_config_test(run: Run, unit: str, program: str, files: Sequence[str], *,
 
 
 def _describe_result(code: int, output: str, error_output: str) -> str:
-    if code == _TIMED_OUT:
+    if code == TIMED_OUT:
         return f"{NO_RESULT}: it took more than {_TIMEOUT_S} s"
     return (" ".join((error_output or output).split())[-400:] or NO_RESULT) if code else ""

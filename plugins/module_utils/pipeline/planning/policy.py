@@ -58,10 +58,14 @@ def judge_health(results: Results, acceptance: Acceptance, *, allows_intended: b
 
 
 def list_acceptable(system: AnySystem, errors: Sequence[Finding]) -> list[Finding]:
-    """Return the errors for which verify offers ``ha_accept``. To accept an outage would also hide the next one."""
+    """Return the errors for which verify offers ``ha_accept``. To accept an outage would also hide the next one.
+
+    While something is broken, it offers none: the other errors may be consequences, which end with the repair.
+    """
     transient = {rule.name for rule in system.rules if rule.is_transient}
-    lasting = [finding for finding in errors if finding.rule not in transient]
-    return [finding for finding in lasting if finding.refusal != "consent" and not finding.is_outage_now]
+    if any(finding.rule in transient or finding.is_outage_now for finding in errors):
+        return []
+    return [finding for finding in errors if finding.refusal != "consent"]
 
 
 def fit_remedies(system: AnySystem, verdict: Verdict, variables: Variables) -> Verdict:

@@ -436,7 +436,8 @@ def test_a_check_that_has_never_passed_fails_a_run_if_its_service_answers(error:
     assert [(finding.host, finding.level) for finding in findings] == [("n1", level), ("n2", "medium")]
 
 
-def test_verify_offers_to_accept_a_risk_and_no_outage() -> None:
+def test_verify_offers_to_accept_a_risk_but_nothing_during_an_outage() -> None:
     rules = {rule.name: rule for rule in HEARTBEAT.rules}
     outage, risk = (rules[name].complete(Finding("", "x")) for name in ("clients-not-served", "service-cannot-start"))
-    assert list_acceptable(HEARTBEAT, [outage, risk]) == [risk]
+    assert list_acceptable(HEARTBEAT, [risk]) == [risk]
+    assert list_acceptable(HEARTBEAT, [outage, risk]) == []

@@ -19,7 +19,7 @@ from xml.etree.ElementTree import Element, ParseError, fromstring
 
 from ....host import systemd
 from ....host.files import read_text
-from ....host.process import HostError, poll, run_checked
+from ....host.process import TIME_LIMIT, TIMED_OUT, HostError, poll, run_checked
 from ....pipeline.errors import ValidationError, find_nearest
 from ....trust.commands import describe_unsafe_command
 from ....trust.files import format_refusal
@@ -41,6 +41,16 @@ _OUTDATED_PATCH = 103
 #: ``crm_resource --wait`` looks at the cluster once in this time.
 _WAIT_ROUND_S = 2
 _TOOLS = ("cibadmin", "crm_diff", "crm_verify", "crm_simulate", "crm_resource", "crm_mon")
+#: These tools ask a daemon, and wait without end if that daemon is frozen. Tool -> its daemon.
+_CLIENTS = {
+    **dict.fromkeys(("cibadmin", "crm_attribute", "crm_mon", "crm_node"), "pacemaker"),
+    **dict.fromkeys(("corosync-cfgtool", "corosync-cmapctl", "corosync-quorumtool"), "corosync"),
+    "corosync-qdevice-tool": "corosync-qdevice",
+}
+
+
+class NoAnswerError(HostError):
+    """A daemon runs, and does not answer. So it is not known what this node does."""
 
 
 class MissingAgentError(ValidationError):
@@ -59,12 +69,22 @@ class Cli:
         return self._run(arguments, stdin)
 
     def try_output(self, *arguments: str) -> str:
-        """Return the output of a program that may fail or be missing."""
-        return self.run(arguments)[1]
+        """Return the output of a program that may fail or be missing. Raises NoAnswerError."""
+        return self._run_or_give_up(arguments)[1]
 
     def check_output(self, *arguments: str) -> str:
         """Return the output of a program that must succeed."""
-        return run_checked(self.run, arguments)
+        return run_checked(self._run_or_give_up, arguments)
+
+    def _run_or_give_up(self, arguments: Sequence[str]) -> tuple[int, str, str]:
+        code, output, error_output = self.run(arguments)
+        daemon = _CLIENTS.get(arguments[0])
+        if daemon and code == TIMED_OUT:
+            raise NoAnswerError(
+                f"{daemon} runs on this node, but has not answered {arguments[0]} in time. It is frozen, or the node is "
+                f"overloaded. See 'systemctl status {daemon}' and 'journalctl -u {daemon}'. If it stays so, reboot the node"
+            )
+        return code, output, error_output
 
     @contextlib.contextmanager
     def write_temporary_file(self, text: str) -> Iterator[str]:
@@ -211,8 +231,9 @@ def make_cli(module: AnsibleModule) -> Cli:
         program = _find_program(arguments[0])
         if not program:
             return NOT_INSTALLED, "", "it is not installed on this node"
+        limit = TIME_LIMIT if arguments[0] in _CLIENTS else ()
         code, output, error_output = module.run_command(
-            [program, *arguments[1:]],
+            [*limit, program, *arguments[1:]],
             data=stdin,
             environ_update={"LC_ALL": "C", "LANGUAGE": "C", "CIB_shadow_dir": module.tmpdir},
         )

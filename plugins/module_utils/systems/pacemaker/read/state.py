@@ -37,7 +37,7 @@ from ..rules.databases import find_unpromotable
 from ..rules.gate import check_node
 from ..types import ChangeReport, CorosyncState, Expectation, State
 from .alerts import read_alerts
-from .cli import Cli, read_cib_from_disk
+from .cli import Cli, NoAnswerError, read_cib_from_disk
 from .failover import find_missing_files, simulate_failover
 from .fence_check import check_fence_devices
 from .files import read_files
@@ -122,7 +122,7 @@ def _is_final(state: State) -> bool:
 
 
 def read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
-    """Return the part runtime, with empty ``problems``, and the CIB. That has secrets."""
+    """Return the part runtime, with empty ``problems``, and the CIB. That has secrets. Raises NoAnswerError."""
     layout = query.layout
     processes = []
     cib: Optional[Element]
@@ -132,6 +132,8 @@ def read_runtime(cli: Cli, query: Query) -> tuple[State, Optional[Element]]:
         processes = read_processes()
         status["missing_daemons"] = daemons.find_missing_daemons(daemons.list_programs(processes, layout["user"]))
         status["unfenced"] = find_unfenced_members(cib) if status["fencing"]["enabled"] else []
+    except NoAnswerError:
+        raise
     except HostError:
         status = make_stopped_status()
         cib = read_cib_from_disk(layout)

@@ -15,7 +15,7 @@ from ..config.status import Ban, CloneStatus, Failure, NodeStatus, ResourceStatu
 
 
 def make_stopped_status() -> Status:
-    """Return the status of a node on which Pacemaker does not answer."""
+    """Return the status of a node on which Pacemaker does not run."""
     return Status(
         running=False,
         quorate=False,
