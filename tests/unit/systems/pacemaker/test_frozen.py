@@ -6,6 +6,7 @@ from __future__ import annotations
 
 import os
 import subprocess
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -15,13 +16,15 @@ from module_utils.systems.pacemaker.read import cli
 from module_utils.systems.pacemaker.read.state import Query, read_runtime
 
 
-def run_command(arguments, **_options):
+def run_command(arguments: list[str], **_options: object) -> tuple[int, str, str]:
     result = subprocess.run(arguments, capture_output=True, text=True, check=False, timeout=10)
     return result.returncode, result.stdout, result.stderr
 
 
 @pytest.mark.parametrize(("tool", "daemon"), [("crm_mon", "pacemaker"), ("corosync-cmapctl", "corosync")])
-def test_a_tool_that_hangs_ends_the_reading_with_its_daemon(tmp_path, monkeypatch, tool, daemon) -> None:
+def test_a_tool_that_hangs_ends_the_reading_with_its_daemon(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, tool: str, daemon: str
+) -> None:
     (tmp_path / tool).write_text("#!/bin/sh\nexec sleep 60\n", encoding="utf-8")
     (tmp_path / tool).chmod(0o755)
     monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")

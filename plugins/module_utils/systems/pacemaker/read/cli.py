@@ -81,8 +81,9 @@ class Cli:
         daemon = _CLIENTS.get(arguments[0])
         if daemon and code == TIMED_OUT:
             raise NoAnswerError(
-                f"{daemon} runs on this node, but has not answered {arguments[0]} in time. It is frozen, or the node is "
-                f"overloaded. See 'systemctl status {daemon}' and 'journalctl -u {daemon}'. If it stays so, reboot the node"
+                f"{daemon} runs on this node, but has not answered {arguments[0]} in time. "
+                f"It is frozen, or the node is overloaded. See 'systemctl status {daemon}' and "
+                f"'journalctl -u {daemon}'. If it stays so, reboot the node"
             )
         return code, output, error_output
 
