@@ -53,5 +53,3 @@ class HarmfulChange(Change):
     shows_on_standby: bool = False
     #: the node that loses its power in the test of that. Without it: the last one that the run has not just changed.
     loses_power: str = ""
-    #: why the run cannot take it back after a power loss. docs/limits.md has to say that.
-    limit_after_power_loss: str = ""

@@ -84,8 +84,6 @@ def test_the_next_run_ends_what_a_killed_controller_has_begun(trial: Trial, kill
 
 @pytest.mark.changes("HARMFUL")
 def test_the_way_back_ends_no_service_after_a_power_loss(trial: Trial, change: HarmfulChange) -> None:
-    if change.limit_after_power_loss:
-        pytest.skip(change.limit_after_power_loss)
     example = trial.example
     tasks = list_tasks_of_whole_run(trial)
     first_watch = next((number for number, task in enumerate(tasks) if task.watches), len(tasks))

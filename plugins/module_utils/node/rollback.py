@@ -57,7 +57,7 @@ def set_timer(run: Run, change: PlannedChange) -> None:
     scripts = {
         "back": [
             f"if mv {GUARD_DIR}/pending {GUARD_DIR}/undoing || test -e {GUARD_DIR}/undoing; then",
-            "echo 'The network change was not confirmed. Rolling it back.'",
+            "echo 'Ansible has not confirmed the change. Rolling it back.'",
             *map(_format_command, [[MAY_FAIL, "systemctl", "stop", f"{CHANGE_UNIT}.service"], *back]),
             "fi",
             *map(_format_command, _DISARM),

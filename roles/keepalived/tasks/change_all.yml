@@ -5,6 +5,12 @@
 - name: Check the lock
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
 
+- name: Set a timer that undoes the next step
+  steadfast.ha.node_apply:
+    change: "{{ __cluster_steps.route_timer.change }}"
+    step: timer
+  when: "'route_timer' in __cluster_steps"
+
 # In the plan: reload, all at once.
 - name: Reload on all nodes at the same moment
   ansible.builtin.include_tasks: synchronized_reload.yml
@@ -15,3 +21,14 @@
 
 - name: Let keepalived load the new configuration
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"
+
+- name: Connect again; a node that is cut off returns when its timer has run
+  ansible.builtin.wait_for_connection:
+    timeout: "{{ __cluster_steps.route_timer.change.guard.seconds + 120 }}"
+  when: "'route_timer' in __cluster_steps"
+
+- name: Watch what the new routes and rules have done
+  ansible.builtin.include_tasks: ../../cluster/tasks/watch.yml
+  vars:
+    cluster_watched: watch_routes
+  when: "'watch_routes' in __cluster_plan.phases"

@@ -14,8 +14,7 @@
 - name: Let keepalived load the new configuration
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"
 
-- name: Confirm that Ansible is not cut off
-  ansible.builtin.include_tasks: ../../cluster/tasks/confirm.yml
-  vars:
-    cluster_timer: "{{ __cluster_steps.route_timer }}"
+- name: Connect again; a node that is cut off returns when its timer has run
+  ansible.builtin.wait_for_connection:
+    timeout: "{{ __cluster_steps.route_timer.change.guard.seconds + 120 }}"
   when: "'route_timer' in __cluster_steps"

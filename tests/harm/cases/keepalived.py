@@ -69,7 +69,16 @@ HARMFUL = [
         {f"{WEB}/virtual_rules": ["ipproto 6 sport 22-22 blackhole"], "node_rollback_seconds": 20},
         uses_ssh=True,
         word="the timer of the node has undone them",
-        limit_after_power_loss="the changed standby takes over and gets the rule when its timer has been stopped",
+    ),
+    HarmfulChange(
+        "rule_cuts_ansible_off_after_a_restart",
+        {
+            f"{WEB}/virtual_rules": ["ipproto 6 sport 22-22 blackhole"],
+            "keepalived_unit_extra": "[Service]\nLimitNOFILE=4096",
+            "node_rollback_seconds": 20,
+        },
+        uses_ssh=True,
+        word="the timer of the node has undone them",
     ),
 ]
 RIGHT = [
@@ -95,6 +104,12 @@ RIGHT = [
         },
         prepare={"keepalived": SLOW_DOWN_NGINX},
         clean_up={"keepalived": RESTORE_NGINX},
+    ),
+    Change("route", {f"{WEB}/virtual_routes": ["blackhole 203.0.113.0/24"]}),
+    Change(
+        "route_all_at_once",
+        {f"{WEB}/virtual_routes": ["blackhole 203.0.113.0/24"], f"{WEB}/virtual_router_id": 52},
+        options=("-e", "ha_accept=split-during-change"),
     ),
     Change("more_arp", {f"{WEB}/garp": {"master_refresh": 30}}),
     Change("kernel_setting", {"node_sysctl": {"net.ipv4.tcp_keepalive_time": 600}}),

@@ -53,9 +53,26 @@ def test_a_reload_goes_through_the_nodes_and_the_master_comes_last() -> None:
 def test_each_node_sets_a_timer_before_it_gets_other_routes(variables: dict[str, Any]) -> None:
     group = Group(2).start()
     group.set_variables(**variables)
-    timer = "set a timer that undoes the next step after 45 s"
-    assert group.list_steps() == [("n2", timer), ("n2", "reload"), ("n1", timer), ("n1", "reload")]
-    assert list_tasks("keepalived", group.plan()) == ["rolling"]
+    # The standby may become master until the last node has been watched.
+    assert group.list_steps() == [
+        ("n2", "set a timer that undoes the next step after 90 s"),
+        ("n2", "reload"),
+        ("n1", "set a timer that undoes the next step after 45 s"),
+        ("n1", "reload"),
+        ("n2", "stop the timer"),
+        ("n1", "stop the timer"),
+    ]
+    assert list_tasks("keepalived", group.plan()) == ["rolling", "confirm"]
+
+
+def test_nodes_that_get_routes_all_at_once_are_watched_before_their_timers_stop() -> None:
+    group = Group(2).start()
+    group.set_variables(instances=[{**WEB, "virtual_router_id": 52, "virtual_routes": ["default via 192.0.2.1"]}])
+    plan = group.plan("split-during-change")
+    assert not plan.is_rolling
+    for host in ("n1", "n2"):
+        phases = [step.phase.key for step in plan.steps if step.host == host]
+        assert phases == ["route_timer", "write", "load", "watch_routes", "stop_timer"]
 
 
 def test_a_restart_of_the_master_shows_what_clients_notice() -> None:

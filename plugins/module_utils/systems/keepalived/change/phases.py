@@ -19,12 +19,15 @@ class Phase(BasePhase):
     START_AT_BOOT = "start_at_boot", "install"
     LEFTOVERS = "leftovers", "install"
 
-    RELOAD_TOGETHER = "reload_together"
     ROUTE_TIMER = "route_timer"
+    RELOAD_TOGETHER = "reload_together"
     VERSION = "version"
     DATED_COPY = "dated_copy"
     #: The shared phases load and watch follow.
     WRITE = "write"
+    #: in place of the phase watch, if timers run and all nodes change at once
+    WATCH_ROUTES = "watch_routes"
+    STOP_TIMER = "stop_timer"
 
     # The verbs drain and undrain.
     DRAIN = "drain"

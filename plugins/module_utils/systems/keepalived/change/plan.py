@@ -28,7 +28,7 @@ from ..rules.runtime import list_ready_nodes, list_replicas
 from ..types import Config, KeepalivedCluster, KeepalivedNode, Params, Validation
 from .check import NOT_UNDERSTOOD, check_understood
 from .phases import Leftovers, Packages, Phase, ReloadTogether, SupportFiles
-from .timer import plan_timer
+from .timer import add_timers
 from .transaction import compute_patience_s, is_upgrade
 
 RESTARTS_ALL = Gate(
@@ -76,7 +76,8 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
         member = FormerMember(name=name, host=name, state="unknown")
         steps += plan_removal(cluster, "keepalived", member, _describe_removal(cluster))
     changing = [cluster.nodes[host] for host in order]
-    steps += _plan_all_at_once(cluster, changing) if is_all_at_once else _plan_turns(cluster, changing)
+    loads = _plan_all_at_once(cluster, changing) if is_all_at_once else _plan_turns(cluster, changing)
+    steps += add_timers(cluster, changing, list(loads))
     return Plan(
         steps=steps,
         findings=findings,
@@ -136,10 +137,7 @@ def _plan_all_at_once(cluster: KeepalivedCluster, changing: Sequence[KeepalivedN
 def _plan_turns(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode]) -> Iterator[Step]:
     """Yield the steps of a rolling change. No turn waits for a daemon that was stopped by hand."""
     for node in changing:
-        turn = Turn(node.host)
-        write = _build_write_step(cluster, node, turn)
-        if node.validation["changes_routes"] and node.validation["action"] == "reload":
-            yield plan_timer(node, turn, cluster.variables[node.host]["node_rollback_seconds"])
+        write = _build_write_step(cluster, node, Turn(node.host))
         yield from _plan_files(node, write)
         if node.validation["action"] != "write":
             yield _plan_node_watch(cluster, node, write)

@@ -1,24 +1,64 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The timer with which a node undoes routes and rules of keepalived that cut Ansible off."""
+"""The timers with which nodes undo routes and rules of keepalived that cut Ansible off.
+
+A node gets them only when it becomes master, which a later step or the loss of a peer may cause. So each timer runs
+until the last node has been watched.
+"""
 
 from __future__ import annotations
 
+import math
+from collections.abc import Sequence
+from dataclasses import replace
+
 from ....node.state_types import Guard, PlannedChange
-from ....pipeline.plan import Step, Turn
-from ..types import KeepalivedNode
+from ....pipeline.phases import SharedPhase
+from ....pipeline.plan import Step
+from ..types import KeepalivedCluster, KeepalivedNode
 from .phases import Phase
 
-_REASON = "other routes or rules could cut Ansible off. The run stops the timer when it has connected again"
+_REASON = "other routes or rules could cut Ansible off"
 
 
-def plan_timer(node: KeepalivedNode, turn: Turn, seconds: int) -> Step:
-    """Return the step before the new file is written. A reload with the former file removes what that has added."""
-    action = f"set a timer that undoes the next step after {seconds} s"
-    reload = ["systemctl", "reload", f"{node.config['service_name']}.service"]
-    change = PlannedChange(
+def add_timers(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode], steps: Sequence[Step]) -> list[Step]:
+    """Return the steps of the changing nodes, with those that set and stop their timers."""
+    changes = {
+        node.host: _describe_timer(node, sum(_allow_time_s(cluster, later) for later in changing[number:]))
+        for number, node in enumerate(changing)
+        if node.validation["changes_routes"] and node.validation["action"] in ("reload", "restart")
+    }
+    if not changes:
+        return list(steps)
+    guarded = []
+    unset = dict(changes)
+    for step in steps:
+        if change := unset.pop(step.host, None):
+            arguments = {"change": change}
+            guarded.append(
+                Step(Phase.ROUTE_TIMER, step.host, change["action"], _REASON, arguments=arguments, turn=step.turn)
+            )
+        is_last_watch = step.phase is SharedPhase.WATCH and not step.turn
+        guarded.append(replace(step, phase=Phase.WATCH_ROUTES) if is_last_watch else step)
+    return guarded + [
+        Step(Phase.STOP_TIMER, host, "stop the timer", "Ansible has connected again", arguments={"change": change})
+        for host, change in changes.items()
+    ]
+
+
+def _allow_time_s(cluster: KeepalivedCluster, node: KeepalivedNode) -> int:
+    """Return how long a right change of one node may take, with its watch."""
+    for_service = node.params["settle_timeout"] if node.validation["keeps_notify"] else 0
+    for_tasks: int = cluster.variables[node.host]["node_rollback_seconds"]
+    return for_tasks + math.ceil(node.validation["trial_s"]) + for_service
+
+
+def _describe_timer(node: KeepalivedNode, seconds: int) -> PlannedChange:
+    """keepalived removes its routes and rules when it loads the former file."""
+    load = ["systemctl", node.validation["action"], f"{node.config['service_name']}.service"]
+    return PlannedChange(
         prerequisite="keepalived",
-        action=action,
+        action=f"set a timer that undoes the next step after {seconds} s",
         reasons=[_REASON],
         clients="nothing",
         packages=[],
@@ -29,7 +69,6 @@ def plan_timer(node: KeepalivedNode, turn: Turn, seconds: int) -> Step:
         before={},
         wanted=None,
         is_early=False,
-        guard=Guard(seconds=seconds, back=[reload]),
+        guard=Guard(seconds=seconds, back=[load]),
         undo=None,
     )
-    return Step(Phase.ROUTE_TIMER, node.host, action, _REASON, arguments={"change": change}, turn=turn)
