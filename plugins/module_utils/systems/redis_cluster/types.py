@@ -425,6 +425,8 @@ class Preview(TypedDict):
     losses: list[str]
     #: stopped masters whose replicas would copy them after their start
     awaited_masters: list[str]
+    #: whether a master that stays has no replica which could take over, and which stays, too
+    lacks_successor: bool
     cluster_problems: list[str]
 
 

@@ -214,6 +214,20 @@ def test_slots_move_after_the_restarts_unless_the_cluster_needs_a_repair(problem
     assert list_tasks("redis_cluster", plan) == tasks
 
 
+@pytest.mark.parametrize(
+    ("lacks_successor", "tasks"),
+    [(False, ["rolling", "watch", "change_topology"]), (True, ["change_topology", "rolling"])],
+)
+def test_a_member_leaves_after_the_restarts_unless_they_need_a_new_replica(
+    lacks_successor: bool, tasks: list[str]
+) -> None:
+    removal = {"steps": ["remove"], "final_steps": ["remove"], "cluster_problems": ["it is not declared"]}
+    plan = make_plan(RESTART, preview={**removal, "lacks_successor": lacks_successor})
+    assert list_tasks("redis_cluster", plan) == tasks
+    compared = [step.arguments["expected"]["nodes"] for step in plan.steps if step.phase.key == "wait"]
+    assert any(compared) == lacks_successor
+
+
 def test_another_flavour_starts_with_snapshots() -> None:
     result = make_plan(RESTART, "valkey", node={"is_installed": False, "is_package_unit_enabled": True})
     installation = list_install_tasks("redis_cluster", result)

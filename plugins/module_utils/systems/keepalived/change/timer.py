@@ -54,7 +54,7 @@ def _allow_time_s(cluster: KeepalivedCluster, node: KeepalivedNode) -> int:
 
 
 def _describe_timer(node: KeepalivedNode, seconds: int) -> PlannedChange:
-    """keepalived removes its routes and rules when it loads the former file."""
+    """With its former file, keepalived removes the routes and rules that it has added."""
     load = ["systemctl", node.validation["action"], f"{node.config['service_name']}.service"]
     return PlannedChange(
         prerequisite="keepalived",

@@ -3,7 +3,7 @@
 """Plans the change of the whole cluster. Pure.
 
 Order: install, trial of live settings, snapshots, TLS switch, starts and reloads, topology, rolling restart, stop of
-former members, spread. Slots move after the restarts, unless these need a repair or a new instance first.
+former members, spread. Slots move and members leave after the restarts, unless these need the new topology.
 No gate stands before starts and repairs, so that a run can end an outage.
 """
 
@@ -58,8 +58,10 @@ def plan_change(cluster: RedisCluster) -> Plan:
     restarts = [instance for instance in instances if instance.action == "restart"]
     restarts.sort(key=lambda instance: instance.state["is_master"])
     is_healthy = not (preview["cluster_problems"] or _has_problems(cluster))
-    is_forced = bool(restarts) and not is_healthy and is_accepted(cluster, refusals.RESTART_WHILE_UNHEALTHY)
-    if restarts and not is_healthy:
+    restarts_first = bool(restarts) and _can_postpone_topology(cluster, instances, preview)
+    is_risky = bool(restarts) and not (is_healthy or restarts_first)
+    is_forced = is_risky and is_accepted(cluster, refusals.RESTART_WHILE_UNHEALTHY)
+    if is_risky:
         findings.append(_describe_unhealthy_restart(is_forced=is_forced))
     if preview["majority"]:
         # A run leaves the masters where a failover or an operator has put them.
@@ -89,10 +91,9 @@ def plan_change(cluster: RedisCluster) -> Plan:
             step = make_step(Phase.TOPOLOGY, get_coordinator(cluster).host, row, topology)
             changes.append(replace(step, is_final=row.reason in preview["final_steps"]))
     turns = list(_plan_turns(cluster, restarts, is_forced=is_forced))
-    is_complete = is_healthy and not any(instance.action == "start" for instance in instances)
-    if turns and is_complete and any(step.is_final for step in changes):
+    if restarts_first:
         restart = Step(Phase.RESTART, changes[0].host, "restart", subject="all")
-        steps += [*turns, plan_watch(restart, phase=Phase.WATCH_FIRST), *changes]
+        steps += [*map(_wait_for_present_members, turns), plan_watch(restart, phase=Phase.WATCH_FIRST), *changes]
     else:
         steps += [*changes, *turns]
     steps += [*retirements, *_plan_spread(cluster, instances)]
@@ -108,6 +109,24 @@ def plan_change(cluster: RedisCluster) -> Plan:
         report=report,
         expected=build_expected(cluster),
     )
+
+
+def _can_postpone_topology(cluster: RedisCluster, instances: Sequence[PlannedInstance], preview: Preview) -> bool:
+    """Return whether the topology has steps that cannot be undone, and the restarts need none of its steps."""
+    params = cluster.shared_params
+    is_changed_first = any(
+        instance.action == "start" or instance.validation["tls_switch"] or instance.starts_with_data
+        for instance in instances
+    )
+    needs_topology = is_changed_first or _has_problems(cluster) or (has_failover(params) and preview["lacks_successor"])
+    return params["mode"] == "cluster" and bool(preview["final_steps"]) and not needs_topology
+
+
+def _wait_for_present_members(step: Step) -> Step:
+    """Until the topology changes, the cluster has other members than the inventory. No turn may wait for that."""
+    if step.phase is not SharedPhase.WAIT:
+        return step
+    return replace(step, arguments=Wait(expected={**step.arguments["expected"], "nodes": []}))
 
 
 def get_coordinator(cluster: RedisCluster) -> RedisNode:

@@ -129,6 +129,11 @@ def preview_topology(config: NodeConfig) -> Preview:
         except ValidationError as error:
             preview["errors"] = error.messages
     preview["cluster_problems"] = report["problems"]
+    preview["lacks_successor"] = not all(
+        any(replica.link_up and replica.may_be_master for replica in topology.list_replicas(master.id))
+        for master in topology.list_serving_masters()
+        if master.instance
+    )
     if goal["state"] in ("present", "balanced"):
         preview["majority"] = describe_majority(desired, topology)
     return preview

@@ -176,6 +176,7 @@ def create_empty_preview() -> Preview:
         warnings=[],
         losses=[],
         awaited_masters=[],
+        lacks_successor=False,
         cluster_problems=[],
     )
 
