@@ -345,3 +345,23 @@ def test_a_daemon_that_has_never_run_looks_at_its_network_although_its_file_is_t
     group.stop("n2")
     group.plan()
     assert [len(call.args[3]) for call in survey.call_args_list] == [1, 0]
+
+
+@pytest.mark.parametrize(
+    ("check", "reason", "command"),
+    [
+        ({"url": "http://127.0.0.1/alive"}, "asks another URL", "/usr/bin/curl ... http://127.0.0.1/alive"),
+        ({"command": "/bin/true"}, "runs another command", "/bin/true"),
+    ],
+)
+def test_a_changed_check_is_plain_to_see(check: dict[str, str], reason: str, command: str) -> None:
+    group = ServingGroup(instances=[{**INSTANCE, "health_checks": [{"url": "http://127.0.0.1/"}]}])
+    group.change(instances=[{**INSTANCE, "health_checks": [check]}])
+    validation = group.build_cluster().nodes["n1"].validation
+    assert validation["reasons"] == [f"the check health_check_web_1 {reason}"]
+    [diff] = [text for text in validation["diffs"] if "keepalived.conf" in text.splitlines()[0]]
+    start = '    script "/usr/steadfast-run health ... --'
+    assert [line for line in diff.splitlines()[2:] if line[0] in "-+"] == [
+        f'-{start} /usr/bin/curl ... http://127.0.0.1/"',
+        f'+{start} {command}"',
+    ]

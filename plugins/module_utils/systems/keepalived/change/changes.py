@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import Optional
 
 from ....pipeline.types import Action
+from ..config.calls import list_calls
 from ..config.checks import compute_trial_s, describe_checks, list_sections
 from ..config.parser import Document, Statement, find_all, merge_blocks
 from ..config.routers import Router, list_advert_differences, list_protocol_differences, read_routers
@@ -174,15 +175,33 @@ def _describe_differences(old: Document, new: Document, ignored: str = "") -> li
     """Return a few words for each block that differs. They never contain a value, which might be secret."""
     before = _index_blocks(old)
     after = _index_blocks(new)
+    new_checks = _describe_new_commands(old, new)
     differences = [f"new {title}" for title in after if title not in before]
     differences += [f"no {title} any more" for title in before if title not in after]
     for title in before:
         if title in after and before[title] != after[title]:
             keywords = dict.fromkeys(statement.keyword for statement in [*before[title], *after[title]])
             changed = [word for word in keywords if find_all(before[title], word) != find_all(after[title], word)]
-            if changed != [ignored]:
+            if title in new_checks:
+                differences.append(new_checks[title])
+                others = ", ".join(word for word in changed if word != "script")
+                differences += [f"{title.split()[-1]} changes {others}"] if others else []
+            elif changed != [ignored]:
                 differences.append(f"{title.split()[-1]} changes {', '.join(changed or ['the order of its lines'])}")
     return differences
+
+
+def _describe_new_commands(old: Document, new: Document) -> dict[str, str]:
+    """Return the title of each ``vrrp_script`` whose command changes -> words that say so."""
+    before, after = (
+        {" ".join(call.section.words): call for call in list_calls(document) if call.line.keyword == "script"}
+        for document in (old, new)
+    )
+    return {
+        title: f"the check {call.section.value} {'asks another URL' if call.page else 'runs another command'}"
+        for title, call in after.items()
+        if title in before and call.command != before[title].command
+    }
 
 
 def _index_blocks(document: Document) -> dict[str, list[Statement]]:

@@ -19,7 +19,7 @@ from ....catalogue.finding import Finding, FindingData
 from ....catalogue.new_checks import NewCheck, try_new_check
 from ....catalogue.output import format_problem
 from ....host import network, packages, systemd
-from ....host.files import diff_entries, diff_texts, find_differing, is_written_since, read_text
+from ....host.files import diff_entries, find_differing, is_written_since, read_text
 from ....host.inspection import Inspector
 from ....host.process import Run
 from ....pipeline.rendered_files import RenderedFile, format_location, mask_secrets
@@ -46,13 +46,12 @@ from ..read.scripts import check_scripts
 from ..read.zipapps import find_leftovers
 from ..types import Config, Validation
 from .changes import RunningConfig, decide_change
+from .diffs import diff_configs
 from .survey import survey_network
 
 _PROPERTIES = ("LoadState", "ActiveState", "MainPID", "UnitFileState", "NeedDaemonReload", "StateChangeTimestamp")
 #: errors of keepalived's test that may go away when the node has its interfaces and packages
 _IS_MISSING = re.compile(r"(?i)not found|n.t exist|non-existent|unable to access|cannot find|no such file")
-#: The hashes in the header would allow to guess a short password.
-_SECRET_KEYWORDS = ("auth_pass", "password", "checksum of the lines below")
 
 
 def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
@@ -118,7 +117,7 @@ def validate_node(run: Run, config: Config, is_check_mode: bool) -> Validation:
         *diff_entries([*config["support_files"], config["drop_in"]]),
         _diff_config(conf, options.config_file),
         *(
-            diff_texts(f"{path} (stays, and is no longer read)", read_text(path), "", _SECRET_KEYWORDS)
+            diff_configs(f"{path} (stays, and is no longer read)", read_text(path), "")
             for path in old_document.included_paths
             if path not in new_document.included_paths
         ),
@@ -177,11 +176,10 @@ def _describe_check(instance: str, call: Call) -> NewCheck:
 
 def _diff_config(conf: RenderedFile, path_in_use: str) -> str:
     """Return the change of the configuration. A daemon that was started with -f has another file than it will get."""
-    diff = diff_texts(conf["path"], read_text(conf["path"]), conf["content"], _SECRET_KEYWORDS)
-    if path_in_use == conf["path"]:
-        return diff
-    title = f"{path_in_use} (in use now; it stays, and keepalived reads {conf['path']} afterwards)"
-    return diff_texts(title, read_text(path_in_use), conf["content"], _SECRET_KEYWORDS)
+    title = path_in_use
+    if path_in_use != conf["path"]:
+        title += f" (in use now; it stays, and keepalived reads {conf['path']} afterwards)"
+    return diff_configs(title, read_text(path_in_use), conf["content"])
 
 
 def _check_files_of_root(config: Config, config_id: str, document: Document) -> list[str]:

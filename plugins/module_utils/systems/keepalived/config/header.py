@@ -16,6 +16,7 @@ from ....pipeline.rendered_files import format_mark
 OWN_TEMPLATE = "unknown"
 
 _HEADER = re.compile(r"(?m)^# shared configuration (\w+)\n# members (.*)\n# checksum of the lines below (\w+)\n")
+_CHECKSUM = re.compile(r"(?<=# checksum of the lines below )\w+")
 #: Keywords that are not in the shared hash: they differ between nodes, or they are secret.
 NOT_SHARED = ("router_id", "state", "interface", "priority", "unicast_src_ip", "unicast_peer", "auth_pass")
 
@@ -42,6 +43,11 @@ def add_header(text: str, shared_hash: str, members: Sequence[str]) -> str:
         f"# {format_mark('keepalived')}\n# shared configuration {shared_hash}\n"
         f"# members {' '.join(members)}\n# checksum of the lines below {hash_text(text)}\n{text}"
     )
+
+
+def hide_checksum(content: str) -> str:
+    """Return a file without the value of its checksum, which would allow to guess a short password."""
+    return _CHECKSUM.sub("***", content)
 
 
 def parse_header(content: str) -> Header:
