@@ -47,7 +47,7 @@ def find_playbook(name: str, get_option: Callable[[str], Any] = get_command_opti
         return ""
     path = os.path.abspath(os.path.expanduser(name))
     if not os.path.isfile(path):
-        raise ValidationError(f"drill_rejoin_playbook: there is no file {path}. Correct the path")
+        raise ValidationError(f"drill_rejoin_playbook: {path} does not exist. Correct the path")
     advice = [option for prompt, option in _PROMPTS.items() if get_option(prompt)]
     advice += ["--vault-id with a file" for entry in get_option("vault_ids") or () if entry.endswith("prompt")]
     if advice:

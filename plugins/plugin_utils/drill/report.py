@@ -52,6 +52,7 @@ def _render_template(name: str, report: Report) -> str:
         moment=formatting.format_time,
         percent=scale.format_percent,
         cell=markdown.escape_text,
+        summary=markdown.escape_summary,
         block=markdown.format_block,
     )
     return environment.get_template(name).render(

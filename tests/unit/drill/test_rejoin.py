@@ -23,7 +23,7 @@ def test_it_gets_the_options_that_reach_the_hosts_and_none_that_skips_tasks() ->
 @pytest.mark.parametrize(
     ("name", "options", "advice"),
     [
-        ("rebuilt.yml", {}, "there is no file"),
+        ("rebuilt.yml", {}, "does not exist"),
         ("rebuild.yml", {"become_ask_pass": True}, "--become-password-file"),
         ("rebuild.yml", {"vault_ids": ["shop@prompt"]}, "--vault-id with a file"),
     ],

@@ -182,8 +182,8 @@ def describe_not_tried(drills: Sequence[NotTried]) -> list[str]:
         clusters_by_faults.setdefault(", ".join(faults), []).append(cluster)
     sentences = list(dict.fromkeys(checks))
     for names, clusters in clusters_by_faults.items():
-        place = f" with {'; '.join(clusters)}" if len(clusters_by_faults) > 1 else ""
-        sentences += [f"Faults that were not tried{place}: {names}."] if names else []
+        place = f" of {'; '.join(clusters)}" if len(clusters_by_faults) > 1 else ""
+        sentences += [f"The series{place} leaves out {names}."] if names else []
     return sentences
 
 

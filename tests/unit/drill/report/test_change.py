@@ -84,7 +84,7 @@ def test_a_run_without_drills_does_not_read_like_a_whole_rehearsal(report: Any) 
 def test_what_the_drills_have_not_tried_is_never_folded(report: Any) -> None:
     checks = {"vip": "The health check was not tried: name the unit."}
     report["runs"][1]["not_tried"] = {"cluster": "keepalived", "checks": checks, "faults": ["a reboot"]}
-    assert f"Not tried: {checks['vip']} Faults that were not tried: a reboot." in list_open_lines(report)
+    assert f"Not tried: {checks['vip']} The series leaves out a reboot." in list_open_lines(report)
 
 
 def test_a_large_change_is_folded_and_fits_into_a_comment(report: Any) -> None:
@@ -135,3 +135,10 @@ def test_no_forge_finds_a_mention_or_a_link(text: str) -> None:
     shown = html.unescape(FORGE.renderInline(escape_text(f"see {text}")))
     assert text not in shown
     assert shown.replace("\N{WORD JOINER}", "") == f"see {text}"
+
+
+@pytest.mark.parametrize("text", MARKUP)
+def test_the_report_of_drills_folds_those_that_passed(make_run: Make, make_report: Make, text: str) -> None:
+    lines = list_open_lines(make_report(make_run("1", text), make_run("2", "Too slow", gap_us=900_000)))
+    assert [line for line in lines if line.startswith("Clients saw")] == ["Clients saw: 900 ms"]
+    assert f"✅ {text}: 500 ms" in [line.replace("\N{WORD JOINER}", "") for line in lines]
