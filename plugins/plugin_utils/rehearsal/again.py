@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import shlex
 import tempfile
@@ -11,7 +12,9 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import NamedTuple
 
+from ...module_utils.drill.report.types import Revision
 from ..lab import Lab, agent_process
 from ..lab.errors import LabError, log_progress
 from ..lab.identity import Identity
@@ -31,6 +34,8 @@ from .workspace import load_settings, make_copy, open_workspace
 _DRILLS = ("steadfast.ha.drill", "steadfast.ha.gameday")
 #: These apply no edit, and leave a cluster as its clients know it.
 _OPERATIONS = re.compile(r"steadfast\.ha\.(drill|gameday|maintain|\w+_(drain|undrain|move|restart|verify))")
+#: They say what a run may do and where, so a reviewer needs their values. None is secret.
+_SHOWN_VARIABLES = ("ha_accept", "ha_node", "ha_system", "target", "maintain_reboot")
 
 
 @dataclass(frozen=True)
@@ -53,43 +58,73 @@ class Options:
         return [f"--extra-vars={text}" for text in self.assignments]
 
     def describe(self, playbook: str) -> str:
-        """Return the command for the report. The values of variables are left out: they may be secret."""
-        names = [
-            name for text in self.assignments for name in re.findall(r"(?:^|\s)([A-Za-z_]\w*)=", text)[:1] or ["..."]
-        ]
+        """Return the command for the report. Most variables are only named: their values may be secret."""
+        names = [word for text in self.assignments for word in _describe_assignment(text)]
         limit = ["--limit", self.limit] if self.limit else []
         words = shlex.join([playbook, *limit, *(["--check"] if self.check else []), *self.others])
         return " ".join([words, *(f"-e {name}" for name in names)])
 
 
+def _describe_assignment(text: str) -> list[str]:
+    """Return each variable of one ``-e``. A file, or a text that is not understood, is '...'."""
+    try:
+        if text.lstrip().startswith("{"):
+            values = json.loads(text)
+        else:
+            values = dict(word.split("=", 1) for word in shlex.split(text))
+    except ValueError:
+        return ["..."]
+    return [
+        f"{name}={value if isinstance(value, str) else json.dumps(value)}" if name in _SHOWN_VARIABLES else name
+        for name, value in values.items()
+    ] or ["..."]
+
+
+class _PresentFiles(NamedTuple):
+    sandbox: Sandbox
+    copy: Path
+    revision: Revision
+    inventory: Survey
+    playbook: str
+
+
 def run_playbook(options: Options) -> bool:
     """Return whether the playbook and its clients have passed. Raises LabError if it cannot start."""
-    identity = kept.choose_twin(options.twin, Path.cwd())[0]
-    with kept.use_twin(identity) as lock:
-        # The last command may have changed the record, or removed the twin.
-        record = kept.choose_twin(identity.lab, Path.cwd())[1]
-        with open_workspace(identity.lab) as directory:
-            is_passed, needs_clients = _run_in(directory, identity, record, options)
-        if needs_clients:
-            kept.plan_clients_later(identity, lock)
+    identity, record = kept.choose_twin(options.twin, Path.cwd())
+    with open_workspace(identity.lab) as directory:
+        # This needs no twin, so it runs while the clients of the last edit are still being planned.
+        present = _read_present_files(directory, identity, record, options)
+        with kept.use_twin(identity) as lock:
+            # The last command may have changed the record, or removed the twin.
+            record = kept.choose_twin(identity.lab, Path.cwd())[1]
+            is_passed, needs_clients = _run_on_twin(present, identity, record, options)
+            if needs_clients:
+                kept.plan_clients_later(identity, lock)
     return is_passed
 
 
-def _run_in(directory: Path, identity: Identity, record: KeptTwin, options: Options) -> tuple[bool, bool]:
-    """Return whether it has passed, and whether the clients have to be planned again."""
-    logs = options.report_dir / "logs"
+def _read_present_files(directory: Path, identity: Identity, record: KeptTwin, options: Options) -> _PresentFiles:
+    """Raises LabError if the twin cannot take them."""
     files = record.repository
     playbook = _find_playbook(options.playbook, files)
     log_progress(f"running {files.name_file(playbook)} on the twin {identity.lab}, with a copy of {files.root}")
-    lab = _wake_up(identity, record)
     sandbox = Sandbox(directory, files, load_settings(files), record.key)
     sandbox.secrets = record.secrets
     revision = repository.read_revision(files.root)
     copy = make_copy(files, None, directory / "present")
     # Before the sandbox gets a network, as in a whole rehearsal.
-    inventory = survey.read_inventory(sandbox, copy, "inventory", logs, options.variables)
+    inventory = survey.read_inventory(sandbox, copy, "inventory", options.report_dir / "logs", options.variables)
     inventory = survey.select_hosts(inventory, sandbox.settings.leave_out)
     check_hosts(inventory, record)
+    return _PresentFiles(sandbox, copy, revision, inventory, playbook)
+
+
+def _run_on_twin(present: _PresentFiles, identity: Identity, record: KeptTwin, options: Options) -> tuple[bool, bool]:
+    """Return whether it has passed, and whether the clients have to be planned again."""
+    sandbox, copy, revision, inventory, playbook = present
+    logs = options.report_dir / "logs"
+    files = record.repository
+    lab = _wake_up(identity, record)
     sandbox.secrets = sorted({*record.secrets, *inventory.secrets})
     record.connect(sandbox, lab)
     isolation = check_isolation(sandbox, copy, lab, record.controller, logs / "isolation.log")

@@ -19,6 +19,8 @@ from .settings import FILE_NAME
 from .survey import Stack
 
 _POLL_SECONDS = 0.1
+#: The next try waits for this playbook. It is ours, and the twin's sudo needs no terminal.
+_FAST_LOGINS = {"ANSIBLE_PIPELINING": "true"}
 
 
 @dataclass(frozen=True)
@@ -39,7 +41,7 @@ def plan_clients(controller: Controller, copy: Path, stacks: Sequence[Stack]) ->
             name = f"plan-client-{number}"
             variables = json.dumps({"rehearsal_client_file": f"{EXCHANGE / name}.json"})
             arguments = [str(TOOLS / "plan_client.yml"), *controller.list_inventories(), f"--extra-vars={variables}"]
-            runs[name] = controller.start(name, copy, *arguments, format_drill_option(stack))
+            runs[name] = controller.start(name, copy, *arguments, format_drill_option(stack), environment=_FAST_LOGINS)
         return [
             Client(stack, controller.sandbox.read_file(f"{name}.json"))
             if run.wait()

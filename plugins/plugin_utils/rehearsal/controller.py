@@ -36,7 +36,9 @@ class Controller:
         """The user's playbook."""
         return str(self.sandbox.repository.playbook or DEFAULT_PLAYBOOK)
 
-    def start(self, name: str, copy: Path, *arguments: str) -> PlaybookRun:
+    def start(
+        self, name: str, copy: Path, *arguments: str, environment: Mapping[str, str] | None = None
+    ) -> PlaybookRun:
         """Start Ansible on a copy of the repository. ``name`` is that of its log."""
         switch = ["python3", "-I", str(TOOLS / "power.py"), str(EXCHANGE / POWER_FILE), "{{ node }}"]
         variables = {
@@ -48,7 +50,7 @@ class Controller:
             "drill_power_on_command": [*switch, "on"],
         }
         last = f"--extra-vars={json.dumps(variables)}"
-        return PlaybookRun(self.sandbox, copy, name, self.log_directory, [*arguments, last])
+        return PlaybookRun(self.sandbox, copy, name, self.log_directory, [*arguments, last], environment=environment)
 
     def list_limit(self, pattern: str = "") -> list[str]:
         """Return the option that keeps a playbook to the hosts of the twin, and to those of the user's ``pattern``."""

@@ -126,7 +126,7 @@ def choose_twin(name: str | None, directory: Path) -> tuple[Identity, KeptTwin]:
     ]
     twins = [(entry, twin) for entry in identities if name in (None, entry.lab) and (twin := load_twin(entry))]
     if not twins:
-        missing = f"there is no kept twin {name}. See: {format_command('list')}"
+        missing = f"no kept twin has the name {name}. See: {format_command('list')}"
         raise LabError(
             missing if name else f"no twin is kept. Make one: {format_command('--inventory', 'FILE', '--keep')}"
         )

@@ -112,7 +112,7 @@ def add_change(report: Report, step: Step, before: Revision, after: Revision, co
 
 
 def clear_report(directory: Path) -> None:
-    """Remove the last report, so that nobody takes it for this one. Git ignores a directory that this makes."""
+    """Remove the last report, so that it is not taken for this one. Git ignores a directory that this makes."""
     if not directory.exists():
         directory.mkdir(parents=True)
         (directory / ".gitignore").write_text("*\n", encoding="ascii")

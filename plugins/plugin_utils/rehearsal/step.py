@@ -46,13 +46,13 @@ class Step:
         self.verdict = "fail"
         self.detail = cause
 
-    def finish(self, run: PlaybookRun, verb: str = "changed", *, shows_output: bool = False) -> bool:
+    def finish(self, run: PlaybookRun, *, shows_output: bool = False) -> bool:
         """Wait for a run, record its result, and return whether it has succeeded."""
         if not run.wait(shows_output=shows_output):
             self.fail(f"{run.describe_failure()} (see {run.log.name})")
             return False
         count = len(run.list_changes())
-        self.detail = f"{count or 'No'} task{'s' * (count > 1)} {verb} {'something' if count else 'anything'}."
+        self.detail = f"{count or 'No'} task{'s' * (count > 1)} changed {'something' if count else 'anything'}."
         return True
 
     def add_drills(self, sandbox: Sandbox, name: str, label: str = "") -> None:

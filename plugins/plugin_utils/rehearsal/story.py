@@ -80,7 +80,11 @@ class Story:
 
     def _check(self, step: Step) -> None:
         run = self._start_playbook("check-mode", self.copy, "--check")
-        if not step.finish(run, "would change") and not self.former:
+        if step.finish(run):
+            # Not the tasks: in check mode, a role of ours has one task for its whole plan.
+            count = len({host for hosts in run.list_changes().values() for host in hosts})
+            step.detail = f"{count or 'No'} host{'s' * (count > 1)} would change."
+        elif not self.former:
             # Many good playbooks start a service that check mode has not installed. The first run decides.
             step.verdict = "untested"
             step.detail = f"Check mode does not get through on new machines: {step.detail}"

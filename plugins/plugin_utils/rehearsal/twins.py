@@ -41,7 +41,7 @@ def remove_twins(names: Sequence[str], *, takes_all: bool) -> None:
     """Remove these twins. Without names: all, or else the one that ``run`` would take. Raises LabError."""
     known = {identity.lab: identity for identity in kept.list_twins()}
     if unknown := [name for name in names if name not in known]:
-        raise LabError(f"there is no twin {unknown[0]}. See: {kept.format_command('list')}")
+        raise LabError(f"no twin has the name {unknown[0]}. See: {kept.format_command('list')}")
     if takes_all and not known:
         print("No twin is kept.")
     for name in known if takes_all else names or [kept.choose_twin(None, Path.cwd())[0].lab]:

@@ -117,6 +117,20 @@ def test_options_go_to_ansible_and_no_value_of_a_variable_into_the_report() -> N
     assert options.describe("site.yml") == "site.yml --limit web --tags config -vv -e password -e ..."
 
 
+@pytest.mark.parametrize(
+    ("text", "shown"),
+    [
+        ("ha_accept=split-brain token='a b=c'", "-e ha_accept=split-brain -e token"),
+        ('{"ha_accept": ["a", "b"], "token": "secret"}', '-e ha_accept=["a", "b"] -e token'),
+        ("token=two words", "-e ..."),
+        ("{token: secret}", "-e ..."),
+        ("@secrets.yml", "-e ..."),
+    ],
+)
+def test_the_report_shows_what_a_run_has_accepted(text: str, shown: str) -> None:
+    assert cli.parse_run(["site.yml", "-e", text]).describe("site.yml") == f"site.yml {shown}"
+
+
 @pytest.mark.parametrize("words", [[], ["--tags", "config", "site.yml"], ["site.yml", "-i", "production.yml"]])
 def test_a_wrong_command_ends_with_2(words: list[str], capsys: pytest.CaptureFixture[str]) -> None:
     with pytest.raises(SystemExit, match="2"):
