@@ -5,6 +5,7 @@
 addresses: {app1: 192.0.2.21, app2: 192.0.2.22, lb1: 192.0.2.11, lb2: 192.0.2.12}
 prepare: prepare-twin.yml
 variables:
+  ansible_pipelining: true
   vault_ann: stand-in-1
   # With your own WAR files, remove this list, and name them under "files".
   tomcat_applications:

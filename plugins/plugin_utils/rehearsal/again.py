@@ -27,6 +27,7 @@ from .repository import Repository
 from .sandbox import Sandbox
 from .step import Step
 from .survey import Survey
+from .twin import check_machine
 from .watch import start_watch
 from .workspace import load_settings, make_copy, open_workspace
 
@@ -189,7 +190,7 @@ def is_running(lab: Lab, record: KeptTwin) -> bool:
 
 def check_hosts(inventory: Survey, record: KeptTwin) -> None:
     """Raise LabError unless the twin has each host of the inventory, and no role needs a part of this machine."""
-    limits.check_devices(inventory.hosts)
+    check_machine(inventory.hosts)
     if new := [
         f"{host.name} ({host.target})" for host in inventory.hosts if record.targets.get(host.name) != host.target
     ]:

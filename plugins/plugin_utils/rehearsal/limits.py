@@ -51,6 +51,17 @@ def check_devices(hosts: Sequence[Host]) -> None:
             )
 
 
+def check_lvs(hosts: Sequence[Host], *, has_lvs: bool) -> None:
+    """Raise LabError if keepalived would balance, and the kernel of this machine cannot."""
+    names = [host.name for host in hosts if host.variables.get("keepalived_virtual_servers")]
+    if names and not has_lvs:
+        raise LabError(
+            f"keepalived_virtual_servers needs the kernel module ip_vs on {', '.join(names)}, and a twin uses the "
+            "kernel of this machine. Load it: sudo modprobe ip_vs. To rehearse only the VIPs, write "
+            f"\"keepalived_virtual_servers: []\" under 'variables' in {FILE_NAME}"
+        )
+
+
 def _is_on(value: object) -> bool:
     """An inventory in INI format has booleans as text."""
     return str(value).lower() in ("true", "yes", "on", "1")

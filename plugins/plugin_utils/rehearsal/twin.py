@@ -22,7 +22,7 @@ from ..lab.inventory import POWER_PORT
 from ..lab.run import run
 from ..lab.topology import NodePlan, Plan
 from .boards import EMULATION, Board, format_config, plan_boards
-from .limits import check_devices, list_sysctl_stand_ins
+from .limits import check_devices, check_lvs, list_sysctl_stand_ins
 from .networks import Layout, plan_layout
 from .sandbox import ACCOUNT, TOOLS_SOURCE
 from .settings import Settings
@@ -62,9 +62,15 @@ class TwinPlan:
         return self.names.get(board.address, board.address)
 
 
+def check_machine(hosts: Sequence[Host]) -> None:
+    """Raise LabError if the hosts need what this machine must not give them, or does not have."""
+    check_devices(hosts)
+    check_lvs(hosts, has_lvs=Path("/proc/net/ip_vs").exists())
+
+
 def plan_twin(survey: Survey, settings: Settings) -> TwinPlan:
     """Raises LabError, which says how to make a twin possible."""
-    check_devices(survey.hosts)
+    check_machine(survey.hosts)
     boards = plan_boards(survey.hosts, settings.boards)
     pings = [str(entry) for host in survey.hosts for entry in host.variables.get("heartbeat_pings") or () if entry]
     places = [board.address for board in boards]

@@ -21,7 +21,7 @@ from ansible_collections.steadfast.ha.plugins.plugin_utils.variables.resolve imp
 _VARIABLES = """
     heartbeat_vip_groups keepalived_instances pacemaker_web_servers pacemaker_resources heartbeat_pings
     heartbeat_fence_devices heartbeat_node_name pacemaker_fence_devices pacemaker_secrets pacemaker_node_name
-    heartbeat_watchdog node_watchdog_module node_shared_disks node_iscsi_targets
+    heartbeat_watchdog node_watchdog_module node_shared_disks node_iscsi_targets keepalived_virtual_servers
     node_sysctl redis_cluster_sysctl elasticsearch_sysctl
     elasticsearch_heap elasticsearch_memory_percent tomcat_java_options tomcat_instances
 """.split()

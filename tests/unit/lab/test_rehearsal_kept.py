@@ -17,7 +17,7 @@ import pytest
 
 from plugins.plugin_utils.lab import LabError, host
 from plugins.plugin_utils.lab.identity import COLLECTION, Identity
-from plugins.plugin_utils.rehearsal import again, cli, kept
+from plugins.plugin_utils.rehearsal import again, cli, kept, limits
 from plugins.plugin_utils.rehearsal.clients import Client
 from plugins.plugin_utils.rehearsal.controller import Controller
 from plugins.plugin_utils.rehearsal.repository import Repository
@@ -149,6 +149,15 @@ def test_what_the_machine_lacks_is_named_with_its_command(monkeypatch: pytest.Mo
     monkeypatch.setattr("shutil.which", lambda name: name not in ("bwrap", "podman", "docker"))
     with pytest.raises(LabError, match=r"sudo apt-get install --no-install-recommends bubblewrap .*podman$"):
         host.check_host(PROGRAMS)
+
+
+def test_a_kernel_without_lvs_is_named_before_a_twin_is_built() -> None:
+    plain = Host("a", [], [], "192.0.2.11", "ssh", [22], [""], {"keepalived_virtual_servers": []}, [])
+    balancer = replace(plain, name="b", variables={"keepalived_virtual_servers": [{"port": 80}]})
+    limits.check_lvs([plain], has_lvs=False)
+    limits.check_lvs([plain, balancer], has_lvs=True)
+    with pytest.raises(LabError, match=r"ip_vs on b, .* sudo modprobe ip_vs"):
+        limits.check_lvs([plain, balancer], has_lvs=False)
 
 
 def test_the_command_takes_the_ansible_in_the_path_or_says_that_there_is_none(tmp_path: Path) -> None:
