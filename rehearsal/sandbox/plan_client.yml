@@ -3,6 +3,17 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # Finds out how a drill would ask one cluster, and writes that to rehearsal_client_file, for watch.py.
+- name: Gather the facts of all nodes at once, which a drill does one by one
+  hosts: "{{ target }}"
+  gather_facts: false
+  tasks:
+    # The drill says what is wrong with a node.
+    - name: Gather facts
+      ansible.builtin.setup:
+      become: "{{ drill_become | default(true) }}"
+      ignore_unreachable: true
+      failed_when: false
+
 - name: Plan the client that watches a change
   hosts: localhost
   gather_facts: false

@@ -27,13 +27,15 @@ VARIABLES = "group_vars/keepalived.yml"
 class Twin:
     site: Site
     name: str
+    count: int = 0
     #: for each run, the seconds beside its playbook
     overheads: list[float] = field(default_factory=list)
 
     def run(self, *words: str) -> tuple[int, Any]:
         """Return the exit code and the report. It follows the last command at once."""
         site = self.site
-        site.report_directory = site.report_directory.with_name(f"kept-twin-{len(self.overheads) + 1}")
+        self.count += 1
+        site.report_directory = site.report_directory.with_name(f"kept-twin-{self.count}")
         started = time.monotonic()
         code = site.call("run", *words, f"--report-dir={site.report_directory}")
         seconds = time.monotonic() - started
@@ -129,6 +131,11 @@ def check_an_outage(site: Site, twin: Twin) -> None:
     site.write("stop.yml", [{"hosts": "all", "become": True, "tasks": [stop, {"pause": {"seconds": 5}}, start]}])
     code, report = twin.run("stop.yml")
     assert (code, "It began after 'Stop it'." in report["steps"][-1]["detail"]) == (1, True)
+    assert "To accept it" in report["steps"][-1]["detail"]
+    settings = yaml.safe_load((site.directory / "rehearsal.yml").read_text())
+    site.write("rehearsal.yml", {**settings, "variables": {**settings["variables"], "drill_budget_ms": 60_000}})
+    assert twin.run("stop.yml")[0] == 0
+    twin.overheads.pop()  # It had to plan its client with the new budget.
 
 
 def check_a_change_that_is_taken_back(site: Site, twin: Twin) -> None:

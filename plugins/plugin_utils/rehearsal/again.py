@@ -19,7 +19,7 @@ from ..lab import Lab, agent_process
 from ..lab.errors import LabError, log_progress
 from ..lab.identity import Identity
 from . import kept, limits, report, repository, survey
-from .clients import Client, plan_clients
+from .clients import follow_change, format_variables, renew_clients
 from .controller import Controller, format_drill_option
 from .isolation import check_isolation
 from .kept import KeptTwin
@@ -98,10 +98,7 @@ def run_playbook(options: Options) -> bool:
         with kept.use_twin(identity) as lock:
             # The last command may have changed the record, or removed the twin.
             record = kept.choose_twin(identity.lab, Path.cwd())[1]
-            is_passed, needs_clients = _run_on_twin(present, identity, record, options)
-            if needs_clients:
-                kept.plan_clients_later(identity, lock)
-    return is_passed
+            return _run_on_twin(present, identity, record, options, lock)
 
 
 def _read_present_files(directory: Path, identity: Identity, record: KeptTwin, options: Options) -> _PresentFiles:
@@ -120,8 +117,8 @@ def _read_present_files(directory: Path, identity: Identity, record: KeptTwin, o
     return _PresentFiles(sandbox, copy, revision, inventory, playbook)
 
 
-def _run_on_twin(present: _PresentFiles, identity: Identity, record: KeptTwin, options: Options) -> tuple[bool, bool]:
-    """Return whether it has passed, and whether the clients have to be planned again."""
+def _run_on_twin(present: _PresentFiles, identity: Identity, record: KeptTwin, options: Options, lock: int) -> bool:
+    """Return whether it has passed."""
     sandbox, copy, revision, inventory, playbook = present
     logs = options.report_dir / "logs"
     files = record.repository
@@ -131,28 +128,54 @@ def _run_on_twin(present: _PresentFiles, identity: Identity, record: KeptTwin, o
     isolation = check_isolation(sandbox, copy, lab, record.controller, logs / "isolation.log")
 
     controller = Controller(sandbox, logs, inventory.left_out, limits.list_replacements(inventory))
+    clients = record.clients
+    if playbook not in _DRILLS:
+        # The user may have raised a budget, as the last report has advised.
+        due = [client for client in clients if client.plan and client.variables != format_variables(sandbox.settings)]
+        clients = renew_clients(controller, kept.get_files(identity), clients, due)
     step = Step(f"Run of {files.name_file(playbook)}")
-    with start_watch(controller, kept.get_files(identity), () if playbook in _DRILLS else record.clients) as watch:
+    with start_watch(controller, kept.get_files(identity), () if playbook in _DRILLS else clients) as watch:
         watch.wait_until_served()
         for gap in watch.gaps:
             log_progress(gap)
         started = time.monotonic()
-        watch.play(step, "run", copy, _list_arguments(controller, inventory, playbook, options), shows_output=True)
+        arguments = _list_arguments(controller, inventory, playbook, options)
+        run = watch.play(step, "run", copy, arguments, shows_output=True)
         step.seconds = round(time.monotonic() - started, 1)
+        # The next clients are planned while these take their last samples.
+        if watch.gaps:
+            clients = [replace(client, is_outdated=True) for client in clients]
+        is_edit = not (options.check or _OPERATIONS.fullmatch(playbook))
+        _prepare_next_run(identity, replace(record, clients=clients), present, step if is_edit else None, lock)
+        watch.judge(step, run)
 
     differences = [*record.differences, *report.list_run_differences(controller)]
     about = {"steadfast.ha": inventory.collection, "kept twin": identity.lab}
     result = report.build_report(files.inventory, [Step("Isolation", detail=isolation), step], differences, about)
     if not (step.has_drills or playbook in _DRILLS):
         result = report.add_change(result, step, record.revision, revision, options.describe(files.name_file(playbook)))
-    has_edited = step.is_in_force and bool(step.tasks) and not (options.check or _OPERATIONS.fullmatch(playbook))
-    if has_edited:
-        former = {client.stack.title: client for client in record.clients}
-        clients = [replace(former.get(stack.title, Client(stack)), stack=stack) for stack in inventory.stacks]
-        record = replace(record, revision=revision, left_out=inventory.left_out, secrets=sandbox.secrets)
-        kept.save_twin(identity, replace(record, clients=clients), copy)
     report.publish_report(options.report_dir, result, is_short=True)
-    return result["verdict"] != "fail", has_edited or bool(watch.gaps)
+    return result["verdict"] != "fail"
+
+
+def _prepare_next_run(
+    identity: Identity, record: KeptTwin, present: _PresentFiles, edit: Step | None, lock: int
+) -> None:
+    """Record what an edit has left on the twin, and let the clients be planned that no longer fit."""
+    copy = None
+    if edit and edit.is_in_force and edit.tasks:
+        copy = present.copy
+        changed_hosts = {host for task in edit.tasks for host in task["hosts"]}
+        record = replace(
+            record,
+            revision=present.revision,
+            left_out=present.inventory.left_out,
+            secrets=present.sandbox.secrets,
+            clients=follow_change(record.clients, present.inventory.stacks, changed_hosts),
+        )
+    kept.save_twin(identity, record, copy)
+    if any(client.is_outdated for client in record.clients):
+        kept.plan_clients_later(identity, lock)
 
 
 def _find_playbook(word: str, files: Repository) -> str:
@@ -212,10 +235,7 @@ def _list_arguments(controller: Controller, inventory: Survey, playbook: str, op
 
 
 def plan_next_clients(identity: Identity) -> None:
-    """Record how clients ask the clusters as they run now. The caller holds the lock. Raises LabError.
-
-    A drill refuses to plan while a cluster is not healthy, as after a drain. Then its last client stays.
-    """
+    """Record how clients ask the clusters as they run now. The caller holds the lock. Raises LabError."""
     record = kept.choose_twin(identity.lab, Path.cwd())[1]
     files = record.repository
     with open_workspace(identity.lab) as directory, tempfile.TemporaryDirectory(dir=directory) as logs:
@@ -226,6 +246,5 @@ def plan_next_clients(identity: Identity) -> None:
         copy = kept.get_files(identity)
         check_isolation(sandbox, copy, lab, record.controller, Path(logs, "isolation.log"))
         controller = Controller(sandbox, Path(logs), record.left_out, {})
-        planned = plan_clients(controller, copy, [client.stack for client in record.clients])
-        clients = [new if new.plan or not old.plan else old for old, new in zip(record.clients, planned)]
-        kept.save_twin(identity, replace(record, clients=clients))
+        due = [client for client in record.clients if client.is_outdated]
+        kept.save_twin(identity, replace(record, clients=renew_clients(controller, copy, record.clients, due)))

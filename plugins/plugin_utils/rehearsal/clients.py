@@ -6,8 +6,8 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from ...module_utils.drill.report.schema import check_report
@@ -15,7 +15,7 @@ from ...module_utils.drill.report.types import Run
 from .change import Effect
 from .controller import Controller, format_drill_option
 from .sandbox import EXCHANGE, TOOLS, Sandbox
-from .settings import FILE_NAME
+from .settings import FILE_NAME, Settings
 from .survey import Stack
 
 _POLL_SECONDS = 0.1
@@ -31,10 +31,42 @@ class Client:
     #: probes, passwords and budgets, as JSON that only the sandbox reads
     plan: str = ""
     error: str = "its probes are not planned"
+    #: whether it has to be planned again
+    is_outdated: bool = True
+    #: ``format_variables`` at the time of its plan
+    variables: str = ""
+
+
+def format_variables(settings: Settings) -> str:
+    """Return those variables of the optional file that a client depends on."""
+    names = [name for name in settings.variables if str(name).startswith(("drill_", "ha_client_"))]
+    return json.dumps({name: settings.variables[name] for name in names}, default=str)
+
+
+def follow_change(clients: Sequence[Client], stacks: Sequence[Stack], changed_hosts: Collection[str]) -> list[Client]:
+    """Return a client for each cluster after a change. That of a new or changed cluster is outdated."""
+    former = {client.stack.title: client for client in clients}
+    following = []
+    for stack in stacks:
+        client = former.get(stack.title, Client(stack))
+        is_changed = client.stack != stack or any(node in changed_hosts for node in stack.nodes)
+        following.append(replace(client, stack=stack, is_outdated=client.is_outdated or is_changed))
+    return following
+
+
+def renew_clients(controller: Controller, copy: Path, clients: Sequence[Client], due: Sequence[Client]) -> list[Client]:
+    """Return the clients, with a new plan for those that are ``due``.
+
+    A drill refuses to plan while a cluster is not healthy, as after a drain. Then its last plan stays.
+    """
+    planned = {new.stack.title: new for new in plan_clients(controller, copy, [client.stack for client in due])}
+    pairs = [(old, planned.get(old.stack.title, old)) for old in clients]
+    return [new if new.plan or not old.plan else old for old, new in pairs]
 
 
 def plan_clients(controller: Controller, copy: Path, stacks: Sequence[Stack]) -> list[Client]:
     """Return a client for each cluster as it runs now. ``copy`` has the files that have built it."""
+    of_settings = format_variables(controller.sandbox.settings)
     runs = {}
     try:
         for number, stack in enumerate(stacks, 1):
@@ -43,7 +75,7 @@ def plan_clients(controller: Controller, copy: Path, stacks: Sequence[Stack]) ->
             arguments = [str(TOOLS / "plan_client.yml"), *controller.list_inventories(), f"--extra-vars={variables}"]
             runs[name] = controller.start(name, copy, *arguments, format_drill_option(stack), environment=_FAST_LOGINS)
         return [
-            Client(stack, controller.sandbox.read_file(f"{name}.json"))
+            Client(stack, controller.sandbox.read_file(f"{name}.json"), is_outdated=False, variables=of_settings)
             if run.wait()
             else Client(stack, error=run.describe_failure())
             for stack, (name, run) in zip(stacks, runs.items())

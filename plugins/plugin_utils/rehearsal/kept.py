@@ -79,7 +79,11 @@ def save_twin(identity: Identity, twin: KeptTwin, copy: Path | None = None) -> N
     """Write the record. With ``copy``, also keep these files."""
     _get_directory(identity).mkdir(mode=0o700, exist_ok=True)
     if copy:
-        remove_tree(str(get_files(identity)))
+        # A client may still run on the last files.
+        former = get_files(identity).with_name("former-files")
+        remove_tree(str(former))
+        if get_files(identity).exists():
+            get_files(identity).rename(former)
         copy_repository(copy, get_files(identity))
         hand_over(get_files(identity))
     paths = {key: str(path) if path else None for key, path in asdict(twin.repository).items()}

@@ -117,4 +117,5 @@ class Story:
             if watch.gaps:
                 step.fail(" ".join(watch.gaps))
             else:
-                watch.play(step, "change", self.copy, [controller.playbook, *controller.list_limit()])
+                run = watch.play(step, "change", self.copy, [controller.playbook, *controller.list_limit()])
+                watch.judge(step, run)

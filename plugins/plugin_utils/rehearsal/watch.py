@@ -34,8 +34,10 @@ class Watch:
             self._watchers.remove(watcher)
             self.gaps.append(_describe_gap(watcher.stack.title, watcher.describe_failure()))
 
-    def play(self, step: Step, name: str, copy: Path, arguments: Sequence[str], *, shows_output: bool = False) -> None:
-        """Run a playbook, and record in the step what it has changed, and what clients saw."""
+    def play(
+        self, step: Step, name: str, copy: Path, arguments: Sequence[str], *, shows_output: bool = False
+    ) -> PlaybookRun:
+        """Run a playbook, and record in the step what it has changed. ``judge`` has to follow."""
         run = self._controller.start(name, copy, "--diff", *arguments)
         os.setpriority(os.PRIO_PGRP, run.process.pid, _NICENESS)
         step.finish(run, shows_output=shows_output)
@@ -47,11 +49,13 @@ class Watch:
         elif step.verdict == "pass" and not run.list_hosts():
             step.fail("The playbook has run on no host. Check the key 'hosts' of its plays.")
         step.add_drills(self._controller.sandbox, name)
-        # A drill causes outages on purpose, and its own client has judged them.
-        if not step.runs:
-            self._judge(step, run)
+        return run
 
-    def _judge(self, step: Step, run: PlaybookRun) -> None:
+    def judge(self, step: Step, run: PlaybookRun) -> None:
+        """End the clients, and record in the step what they saw."""
+        # A drill causes outages on purpose, and its own client has judged them.
+        if step.runs:
+            return
         for watcher in self._watchers:
             watcher.end(run.began_ns)
         effects = change.list_effects(run.list_events("task", "changed", "failed"))

@@ -89,7 +89,8 @@ def played(tmp_path_factory: pytest.TempPathFactory) -> tuple[Step, PlaybookRun]
     sandbox: Any = OpenSandbox(directory)
     run = PlaybookRun(sandbox, directory, "change", directory, ["--diff", "site.yml"])
     step = Step("Change")
-    Watch(Mock(sandbox=sandbox, start=lambda *_arguments: run), [], []).play(step, "change", directory, [])
+    watch = Watch(Mock(sandbox=sandbox, start=lambda *_arguments: run), [], [])
+    watch.judge(step, watch.play(step, "change", directory, []))
     return step, run
 
 
@@ -151,7 +152,8 @@ def test_a_change_that_no_client_has_watched_is_not_tested(monkeypatch: pytest.M
     monkeypatch.setattr("os.setpriority", Mock())
     step = Step("Change")
     controller = Mock(**{"start.return_value": run, "sandbox.exchange": tmp_path})
-    Watch(controller, [], ["No client could watch a."]).play(step, "change", tmp_path, [])
+    watch = Watch(controller, [], ["No client could watch a."])
+    watch.judge(step, watch.play(step, "change", tmp_path, []))
     assert (step.verdict, step.detail) == ("untested", "No task changed anything. No client could watch a.")
 
 

@@ -17,7 +17,7 @@ import pytest
 
 from plugins.plugin_utils.lab import LabError, host
 from plugins.plugin_utils.lab.identity import COLLECTION, Identity
-from plugins.plugin_utils.rehearsal import again, cli, kept, limits
+from plugins.plugin_utils.rehearsal import again, cli, clients, kept, limits
 from plugins.plugin_utils.rehearsal.clients import Client
 from plugins.plugin_utils.rehearsal.controller import Controller
 from plugins.plugin_utils.rehearsal.repository import Repository
@@ -109,6 +109,18 @@ def test_an_edit_that_the_twin_cannot_take_is_refused(name: str, target: str, va
     inventory = Survey([Host(name, [], [], target, "ssh", [22], [""], variables, [])], [], "")
     with pytest.raises(LabError, match=message):
         again.check_hosts(inventory, make_record(Path("/infra")))
+
+
+def test_only_the_clients_of_changed_clusters_are_planned_again(monkeypatch: pytest.MonkeyPatch) -> None:
+    shop, mail, cache, new = (Stack(name, "keepalived", [name]) for name in ("shop", "mail", "cache", "new"))
+    before = [Client(stack, "old", is_outdated=False) for stack in (shop, mail, cache)]
+    after = clients.follow_change(before, [shop, mail, cache, new], {"shop", "cache", "localhost"})
+    due = [client for client in after if client.is_outdated]
+    assert [client.stack for client in due] == [shop, cache, new]
+
+    planned = [Client(shop, "new", is_outdated=False), Client(cache, error="drained"), Client(new, error="down")]
+    monkeypatch.setattr(clients, "plan_clients", lambda *_arguments: planned)
+    assert clients.renew_clients(Mock(), Path(), after, due) == [planned[0], before[1], after[2], planned[2]]
 
 
 def test_options_go_to_ansible_and_no_value_of_a_variable_into_the_report() -> None:
