@@ -28,6 +28,6 @@
       ansible.builtin.include_tasks: ../../cluster/tasks/begin.yml
       when: not __cluster_is_outdated
 
-    - name: Read the nodes again, and plan anew
+    - name: Read the nodes again, and make a new plan
       ansible.builtin.include_tasks: ../../cluster/tasks/plan.yml
       when: __cluster_is_outdated
