@@ -75,6 +75,7 @@ import os
 from typing import TypedDict
 
 from ansible_collections.steadfast.ha.plugins.module_utils.health.installation import remove_command
+from ansible_collections.steadfast.ha.plugins.module_utils.health.layout import SERVICE as HEALTH_SERVICE
 from ansible_collections.steadfast.ha.plugins.module_utils.health.settings import list_clusters
 from ansible_collections.steadfast.ha.plugins.module_utils.host.deletion import remove_if_empty
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
@@ -166,7 +167,7 @@ def run_step(module: NodeModule, step: str) -> UninstallState | StepResult:
     if system not in recorded.systems and record.has_role_files(footprint):
         record.add_system(run, recorded, system, footprint)
     node_packages: dict[str, bool] = node_apply.read_record().get("packages", {}).get("wanted", {})
-    uninstall = Uninstall(run, recorded, system, module.params["delete_data"], node_packages)
+    uninstall = Uninstall(run, recorded, system, module.params["delete_data"], node_packages, [HEALTH_SERVICE])
     if step == "read":
         return read_state(uninstall, footprint)
     if step == "prepare" and _ends_pacemaker(uninstall):

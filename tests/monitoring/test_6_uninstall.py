@@ -20,7 +20,9 @@ def test_the_uninstall_removes_it(built_example: MonitoredExample) -> None:
         example.run(node, "rm -rf /etc/systemd/system/steadfast-health.timer.d")
     for system in reversed(example.systems):
         assert f"steadfast-{system}.prom" in example.run(example.nodes[-1], _LIST)
-        assert "steadfast-health" in example.check_playbook(f"steadfast.ha.{system}_uninstall", "-e", "ha_confirm=true")
+        output = example.check_playbook(f"steadfast.ha.{system}_uninstall", "-e", "ha_confirm=true")
+        assert "steadfast-health" in output
+        assert "steadfast-health.service uses" not in " ".join(output.split())
         assert f"steadfast-{system}.prom" not in example.run(example.nodes[-1], _LIST)
     for node in example.nodes:
         assert example.run(node, _LIST) == ""

@@ -52,6 +52,8 @@ class Uninstall:
     deletes_data: bool = False
     #: ``node_packages``
     kept_packages: Collection[str] = ()
+    #: They run the tools of the system to look at it. That keeps no package.
+    monitoring_units: Sequence[str] = ()
 
     @property
     def entry(self) -> Entry:
@@ -141,9 +143,8 @@ class Uninstall:
         shared = {directory.path: directory.foreign for directory in directories if directory.foreign}
         usage = Usage()
         if footprint.packages or footprint.users:
-            usage = read_usage(
-                self.run, [*units, *footprint.package_units], self.list_staying_units(), footprint.idle_units
-            )
+            own_units = [*units, *footprint.package_units, *self.monitoring_units]
+            usage = read_usage(self.run, own_units, self.list_staying_units(), footprint.idle_units)
         going, staying, reasons = self._split_packages([*kept_data, *backups, *shared], usage)
         keeps_accounts = bool(kept_data or backups or shared or staying or self._list_used_package_data())
         users = set() if keeps_accounts else set(footprint.users).intersection(record.new_users)

@@ -340,6 +340,8 @@ def test_a_package_stays_if_something_else_uses_it(machine: Machine, monkeypatch
     monkeypatch.setattr(systemd, "ADMIN_DIR", str(root))
     monkeypatch.setattr(mounts, "read_mounts", lambda: {root / "cache": "nfs"})
     assert machine.open().find_removal()["packages"] == ([] if use else ["db"])
+    if use == "other unit":
+        assert replace(machine.open(), monitoring_units=["shop.service"]).find_removal()["packages"] == ["db"]
 
 
 @pytest.mark.parametrize("is_recorded", [False, True])
