@@ -64,13 +64,21 @@ class MonitoredExample(Example):
         if IS_QUICK:
             settings["global"] = dict.fromkeys(settings["global"], "3s")
             rules = rules.replace("for: 2m", "for: 20s")
-        for node in self.nodes:
-            self.write_file(node, _QUICK_TIMER, "[Timer]\nOnUnitActiveSec=10s\n" if IS_QUICK else "")
-            self.run(node, "systemctl daemon-reload && systemctl restart steadfast-health.timer")
+        self._set_timers("[Timer]\nOnUnitActiveSec=10s\n" if IS_QUICK else "")
         self.write_file("client", "/etc/prometheus/steadfast-alerts.yml", rules)
         self.write_file("client", "/etc/prometheus/prometheus.yml", json.dumps(settings))
         self.run("client", "systemctl restart prometheus")
         wait_for(lambda: self.lab.execute("client", "python3", "-c", _GET, "/-/ready")[0] == 0, "Prometheus")
+
+    def stop_prometheus(self) -> None:
+        """The fast timers would only slow the other tests down."""
+        self.run("client", "systemctl stop prometheus")
+        self._set_timers("")
+
+    def _set_timers(self, drop_in: str) -> None:
+        for node in self.nodes:
+            self.write_file(node, _QUICK_TIMER, drop_in)
+            self.run(node, "systemctl daemon-reload && systemctl restart steadfast-health.timer")
 
     def keep_variables(self, variables: Mapping[str, object]) -> None:
         """Give them to all later runs."""

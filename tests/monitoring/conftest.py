@@ -49,7 +49,7 @@ def built_example(pytestconfig: pytest.Config) -> Iterator[MonitoredExample]:
 def watched_example(built_example: MonitoredExample) -> Iterator[MonitoredExample]:
     built_example.start_prometheus()
     yield built_example
-    built_example.run("client", "systemctl stop prometheus")
+    built_example.stop_prometheus()
 
 
 @pytest.fixture

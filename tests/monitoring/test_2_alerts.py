@@ -16,14 +16,16 @@ from steadfast_verbs import run_verb
 from tests.monitoring.cluster import IS_QUICK, MonitoredExample, wait_for
 from tests.monitoring.losses import POWER, Loss
 
+#: It differs from that of the last run, whose lab may have been kept.
+_LIMIT = 5000 + int(time.time()) % 4000
 #: a change that reloads or restarts each member
 _CHANGES = {
-    "keepalived": {"keepalived_unit_extra": "LimitNOFILE=4096"},
-    "heartbeat": {"heartbeat_unit_extra": "LimitNOFILE=4096"},
+    "keepalived": {"keepalived_unit_extra": f"LimitNOFILE={_LIMIT}"},
+    "heartbeat": {"heartbeat_unit_extra": f"LimitNOFILE={_LIMIT}"},
     "pacemaker": {"pacemaker_environment": {"PCMK_logpriority": "info"}},
-    "redis_cluster": {"redis_cluster_unit_extra": "LimitNPROC=4096"},
-    "tomcat": {"tomcat_unit_extra": "LimitNPROC=4096"},
-    "elasticsearch": {"elasticsearch_limit_nproc": 8192},
+    "redis_cluster": {"redis_cluster_unit_extra": f"LimitNPROC={_LIMIT}"},
+    "tomcat": {"tomcat_unit_extra": f"LimitNPROC={_LIMIT}"},
+    "elasticsearch": {"elasticsearch_limit_nproc": _LIMIT},
 }
 #: in which each node is read, scraped and judged once more
 _ROUND_S = 20 if IS_QUICK else 100
