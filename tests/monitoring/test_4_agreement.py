@@ -26,7 +26,7 @@ _TRIES = 3
 
 @pytest.fixture
 def healthy_example(built_example: MonitoredExample) -> MonitoredExample:
-    """The cluster after the last fault. Redis does not spread its masters by itself, so this follows the remedy."""
+    """The cluster after the last fault. Where it does not repair itself, this follows the remedy."""
     deadline = time.monotonic() + 120
     while not built_example.is_green():
         answers = built_example.describe_nodes()
@@ -34,6 +34,8 @@ def healthy_example(built_example: MonitoredExample) -> MonitoredExample:
         if replica := re.search(r"send CLUSTER FAILOVER to ([\d.]+):(\d+)", answers):
             command = f"{REDIS} -h {replica[1]} -p {replica[2]} cluster failover"
             built_example.lab.execute(built_example.nodes[0], "sh", "-c", command)
+        if failed := re.search(r"has failed on (\w+), and cannot move there", answers):
+            built_example.run(failed[1], "hbctl cleanup")
         time.sleep(1)
     return built_example
 
