@@ -18,6 +18,18 @@
   hosts: localhost
   gather_facts: false
   tasks:
+    # This client runs on the controller, which lacks the programs and the logins of drill_client.
+    - name: Take the probes of the system in place of the commands of another host
+      ansible.builtin.set_fact:
+        drill_client: ""
+        drill_probes: []
+        drill_budgets: {}
+      vars:
+        first_node: "{{ target.split(',')[0] }}"
+        client: "{{ drill_client | default(hostvars[first_node].drill_client | default(''), true) }}"
+        probes: "{{ drill_probes | default(hostvars[first_node].drill_probes | default([]), true) }}"
+      when: client | length > 0 and 'command' in probes | map(attribute='kind', default='')
+
     - name: Plan a drill, to learn its probes
       ansible.builtin.import_role:
         name: steadfast.ha.drill
