@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import sys
 import time
 
@@ -16,4 +17,6 @@ class LabError(RuntimeError):
 
 def log_progress(text: str) -> None:
     """Print one progress line to standard error (standard output carries results only)."""
-    print(f"lab {time.monotonic() - _START:6.1f}s  {text}", file=sys.stderr, flush=True)
+    # Ctrl-C also ends the reader of a pipe, and a terminal may be closed. The lab still has to be removed.
+    with contextlib.suppress(OSError):
+        print(f"lab {time.monotonic() - _START:6.1f}s  {text}", file=sys.stderr, flush=True)
