@@ -43,7 +43,8 @@ _NOISE = re.compile(
     | Requesting\ local\ execution | Initiating\ \w+\ operation | Calculated\ transition | State\ transition\ S_
     | Result\ of\ (?:monitor|probe)\ operation\ .*:\ (?i:ok)$
     # what the drill's own questions cause: keepalived's dumps, the logins of the probe for MariaDB, and its connections
-    # that PostgreSQL and HAProxy log
+    # that MariaDB, PostgreSQL and HAProxy log
+    | IP\ address\ '[^']*'\ could\ not\ be\ resolved
     | Printing\ .*\ on\ signal | 'steadfast-probe' | incomplete\ startup\ packet | \bConnect\ from\ \S+\ to\b
     | \ \d+/-?\d+/\+?\d+\ \+?\d+\ [-A-Za-z]{2}\ \d+/\d+/\d+/\d+/\+?\d+\ \d+/\d+$
     # mod_jk reports one failure at each level of its code
