@@ -170,7 +170,7 @@ def _prepare_next_run(
             record,
             revision=present.revision,
             left_out=present.inventory.left_out,
-            secrets=present.sandbox.secrets,
+            secrets=sorted(present.sandbox.secrets),
             clients=follow_change(record.clients, present.inventory.stacks, changed_hosts),
         )
     kept.save_twin(identity, record, copy)

@@ -403,7 +403,9 @@ def test_each_format_lists_what_no_drill_of_a_cluster_has_tried(make_run: Make, 
     check_report(json.loads(json.dumps(report)))
     for extension in ("html", "md", "txt", "xml"):
         text = RENDERINGS[extension](report)
-        assert all(words in text for words in ("Not frozen.", "with web: a full disk.", "with db: a reboot."))
+        assert all(
+            words in text for words in ("Not frozen.", "of web leaves out a full disk.", "of db leaves out a reboot.")
+        )
         assert not any(words in text for words in ("Tried later", "An old reason", "a power loss"))
 
 
