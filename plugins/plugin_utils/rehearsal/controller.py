@@ -66,5 +66,8 @@ class Controller:
 
 def format_drill_option(stack: Stack | None = None) -> str:
     """Return the option that lets drills break the twin: this cluster, or else the one that they choose."""
-    variables = {"target": ",".join(stack.nodes), "ha_system": stack.system} if stack else {}
+    variables = {"target": ",".join(stack.nodes)} if stack else {}
+    # Tomcats with the cluster in front of them have no one system, and a drill refuses an empty value.
+    if stack and stack.system:
+        variables["ha_system"] = stack.system
     return "--extra-vars=" + json.dumps({**variables, "drill_confirm": True, "drill_enforce": True})

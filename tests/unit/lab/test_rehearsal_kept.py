@@ -19,7 +19,7 @@ from plugins.plugin_utils.lab import LabError, host
 from plugins.plugin_utils.lab.identity import COLLECTION, Identity
 from plugins.plugin_utils.rehearsal import again, cli, clients, kept, limits
 from plugins.plugin_utils.rehearsal.clients import Client
-from plugins.plugin_utils.rehearsal.controller import Controller
+from plugins.plugin_utils.rehearsal.controller import Controller, format_drill_option
 from plugins.plugin_utils.rehearsal.repository import Repository
 from plugins.plugin_utils.rehearsal.sandbox import PROGRAMS
 from plugins.plugin_utils.rehearsal.survey import Host, Stack, Survey
@@ -154,6 +154,12 @@ def test_the_limit_of_a_user_never_brings_back_a_host_that_is_left_out(tmp_path:
     controller = Controller(Mock(), tmp_path, ["backup1"], {})
     assert controller.list_limit("web") == ["--limit=web,!backup1"]
     assert replace(controller, left_out=[]).list_limit() == []
+
+
+@pytest.mark.parametrize("system", ["keepalived", ""])
+def test_a_drill_gets_no_empty_system(system: str) -> None:
+    variables = json.loads(format_drill_option(Stack("web", system, ["a", "b"])).partition("=")[2])
+    assert (variables["target"], variables.get("ha_system")) == ("a,b", system or None)
 
 
 def test_what_the_machine_lacks_is_named_with_its_command(monkeypatch: pytest.MonkeyPatch) -> None:
