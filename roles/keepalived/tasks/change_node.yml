@@ -16,5 +16,5 @@
 
 - name: Connect again; a node that is cut off returns when its timer has run
   ansible.builtin.wait_for_connection:
-    timeout: "{{ __cluster_steps.route_timer.change.guard.seconds + 120 }}"
-  when: "'route_timer' in __cluster_steps"
+    timeout: "{{ __cluster_steps.reconnect.guard.seconds + 120 }}"
+  when: "'reconnect' in __cluster_steps"

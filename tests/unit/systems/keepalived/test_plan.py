@@ -63,6 +63,8 @@ def test_each_node_sets_a_timer_before_it_gets_other_routes(variables: dict[str,
         ("n1", "stop the timer"),
     ]
     assert list_tasks("keepalived", group.plan()) == ["rolling", "confirm"]
+    waits = [(step.turn.name, step.host) for step in group.plan().steps if step.phase.key == "reconnect"]
+    assert waits == [("n2", "n2"), ("n1", "n2"), ("n1", "n1")]
 
 
 def test_nodes_that_get_routes_all_at_once_are_watched_before_their_timers_stop() -> None:
@@ -71,8 +73,8 @@ def test_nodes_that_get_routes_all_at_once_are_watched_before_their_timers_stop(
     plan = group.plan("split-during-change")
     assert not plan.is_rolling
     for host in ("n1", "n2"):
-        phases = [step.phase.key for step in plan.steps if step.host == host]
-        assert phases == ["route_timer", "write", "load", "watch_routes", "stop_timer"]
+        phases = list(dict.fromkeys(step.phase.key for step in plan.steps if step.host == host))
+        assert phases == ["route_timer", "write", "load", "reconnect", "watch_routes", "stop_timer"]
 
 
 def test_a_restart_of_the_master_shows_what_clients_notice() -> None:

@@ -25,6 +25,8 @@ class Phase(BasePhase):
     DATED_COPY = "dated_copy"
     #: The shared phases load and watch follow.
     WRITE = "write"
+    #: for each node whose timer runs, because the step of another node may have made it master
+    RECONNECT = "reconnect"
     #: in place of the phase watch, if timers run and all nodes change at once
     WATCH_ROUTES = "watch_routes"
     STOP_TIMER = "stop_timer"

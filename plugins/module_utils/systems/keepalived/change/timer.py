@@ -38,6 +38,12 @@ def add_timers(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode], s
             guarded.append(
                 Step(Phase.ROUTE_TIMER, step.host, change["action"], _REASON, arguments=arguments, turn=step.turn)
             )
+        if step.phase is SharedPhase.WATCH:
+            waiting = [host for host in changes if host not in unset]
+            guarded += [
+                Step(Phase.RECONNECT, host, arguments={"guard": changes[host]["guard"]}, turn=step.turn)
+                for host in waiting
+            ]
         is_last_watch = step.phase is SharedPhase.WATCH and not step.turn
         guarded.append(replace(step, phase=Phase.WATCH_ROUTES) if is_last_watch else step)
     return guarded + [
