@@ -11,23 +11,21 @@ from __future__ import annotations
 import json
 import os
 import re
-import shutil
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 import pytest
-import yaml
-from steadfast_examples import ARTEFACT, EXAMPLES, HERE, ROOT, Example, read_example
+from steadfast_examples import ARTEFACT, EXAMPLES
 from steadfast_verbs import has_changed, run_verb, watch_clients
+
+from tests.upgrade.former import DATA_NODES, FormerExample, give_client_its_login, use_data
 
 pytestmark = pytest.mark.logged
 
 VIP = "{{ lab_networks.service.vips[0] }}"
 PAGE = {"name": "page", "kind": "http", "target": VIP, "port": 80, "interval_ms": 25, "timeout_ms": 1000}
-#: system -> the node at which the client writes its data
-DATA_NODES = {"redis_cluster": "db1", "elasticsearch": "es1", "tomcat": "lb1"}
 #: system -> its units -> whether the porting guide says that they restart
 RESTARTS = {
     "heartbeat": {"heartbeat": True},
@@ -51,30 +49,6 @@ NEIGHBOURS = {
     "pacemaker": [("web1", "/etc/corosync/notes", "authkey")],
     "elasticsearch": [("es1", "/etc/elasticsearch/synonyms.txt", "elasticsearch.yml")],
 }
-
-
-@dataclass(frozen=True)
-class FormerExample(Example):
-    clone: Path = ROOT
-
-    def read_inventory(self) -> str:
-        return read_example(self.name, self.clone)
-
-    def install(self, collection: Path) -> None:
-        shutil.rmtree(self.collection)
-        shutil.copytree(collection, self.collection)
-
-    def execute(self, node: str, *command: str) -> str:
-        code, output = self.lab.execute(node, *command, timeout=300)
-        assert code == 0, f"{node}: {output}"
-        return output
-
-    def get_address(self, node: str) -> str:
-        return str(self.lab.state.plan.node(node).cable("service").ipv4)
-
-    def ask_client(self, *arguments: str) -> set[Any]:
-        program = Path(__file__).with_name("client.py").read_text(encoding="utf-8")
-        return set(json.loads(self.execute("client", "python3", "-c", program, *arguments)))
 
 
 @dataclass(frozen=True)
@@ -117,12 +91,6 @@ def list_probes(example: FormerExample) -> list[dict[str, object]]:
     return [PAGE]
 
 
-def use_data(example: FormerExample, mode: str) -> set[int]:
-    if example.system not in DATA_NODES:
-        return set()
-    return example.ask_client(example.system, mode, example.get_address(DATA_NODES[example.system]))
-
-
 def find_open_ports(example: FormerExample) -> set[str]:
     """Return each TCP port of a node that the client reaches. The port 80 counts once, as it may move with a VIP."""
     endpoints = []
@@ -147,16 +115,7 @@ def build_former(example: FormerExample) -> None:
     run_verb(example, "")
     for node, path, _of_role in NEIGHBOURS[example.system]:
         example.execute(node, "sh", "-c", f"echo mine >{path}")
-    if example.system == "redis_cluster":
-        example.execute("db1", "install", "--mode=600", "/etc/steadfast-redis/password", "/srv/shared/password")
-        example.execute("client", "mv", "/srv/shared/password", "/root/password")
-    if example.system == "elasticsearch":
-        authority = (example.directory / "authority" / "ca.crt").read_text(encoding="utf-8")
-        password = yaml.safe_load((HERE / "examples" / "elasticsearch.yml").read_text(encoding="utf-8"))[
-            "vault_elastic"
-        ]
-        for path, text in {"/root/ca.crt": authority, "/root/password": password}.items():
-            example.execute("client", "sh", "-c", 'umask 077; printf %s "$1" >"$0"', path, text)
+    give_client_its_login(example)
 
 
 def watch_upgrade(example: FormerExample) -> list[dict[str, Any]]:
