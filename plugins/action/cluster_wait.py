@@ -22,7 +22,7 @@ class ActionModule(StepAction):
 
     def run_step(self) -> TaskResult:
         params = to_builtin(HOST.get(self.task_vars)["params"])
-        expected = {**self.arguments["expected"], **read_common_expectations(self)}
+        expected = {**read_common_expectations(self), **self.arguments["expected"]}
         wait = self.arguments["seconds"] or self.read_variable(f"{self.system.name}_settle_timeout")
         state = read_state(self, params, ["runtime"], expected, wait)
         if state.get("failed"):

@@ -224,8 +224,8 @@ def test_a_member_leaves_after_the_restarts_unless_they_need_a_new_replica(
     removal = {"steps": ["remove"], "final_steps": ["remove"], "cluster_problems": ["it is not declared"]}
     plan = make_plan(RESTART, preview={**removal, "lacks_successor": lacks_successor})
     assert list_tasks("redis_cluster", plan) == tasks
-    compared = [step.arguments["expected"]["nodes"] for step in plan.steps if step.phase.key == "wait"]
-    assert any(compared) == lacks_successor
+    compared = [step.arguments["expected"].get("nodes", "all") for step in plan.steps if step.phase.key == "wait"]
+    assert compared == ["all" if lacks_successor else []] * 6
 
 
 def test_another_flavour_starts_with_snapshots() -> None:

@@ -122,6 +122,11 @@ def _can_postpone_topology(cluster: RedisCluster, instances: Sequence[PlannedIns
     return params["mode"] == "cluster" and bool(preview["final_steps"]) and not needs_topology
 
 
+def build_wait(connection: Arguments, **more: object) -> Wait:
+    """Return the arguments of a wait. Without ``nodes``, each host compares the cluster with all declared instances."""
+    return Wait(expected={**{key: value for key, value in connection.items() if key != "nodes"}, **more})
+
+
 def _wait_for_present_members(step: Step) -> Step:
     """Until the topology changes, the cluster has other members than the inventory. No turn may wait for that."""
     if step.phase is not SharedPhase.WAIT:
@@ -426,7 +431,7 @@ def _plan_turn(cluster: RedisCluster, instance: PlannedInstance, *, is_forced: b
         yield replace(restart, phase=Phase.FAIL_OVER, arguments=failover)
     yield restart
     if is_forced or fails_over:
-        wait = Wait(expected={**values["connection"], "ports": [instance.port], "write_test": False})
+        wait = build_wait(values["connection"], ports=[instance.port], write_test=False)
         yield Step(Phase.SETTLE if is_forced else SharedPhase.WAIT, host, arguments=wait, turn=turn)
     if fails_over:
         yield replace(restart, phase=Phase.FAIL_BACK, arguments=failover)

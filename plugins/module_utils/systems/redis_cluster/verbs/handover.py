@@ -7,11 +7,11 @@ from __future__ import annotations
 from dataclasses import replace
 
 from ....pipeline.errors import ValidationError
-from ....pipeline.phases import SharedPhase, Wait
+from ....pipeline.phases import SharedPhase
 from ....pipeline.plan import Plan, Row, Step, Turn
 from ....pipeline.refusal import require_acceptance
 from ..change.phases import Apply, Phase
-from ..change.plan import build_expected, describe_topology, get_coordinator, make_step
+from ..change.plan import build_expected, build_wait, describe_topology, get_coordinator, make_step
 from ..change.refusals import NO_SUCCESSOR
 from ..config.directives import NO_FAILOVER
 from ..config.hosts import advise_undrain
@@ -81,7 +81,7 @@ def plan_undrain(cluster: RedisCluster) -> Plan:
         )
         for port in ports
     ]
-    steps.append(Step(SharedPhase.WAIT, node, arguments=Wait(expected=plan.expected[node]), turn=turn))
+    steps.append(Step(SharedPhase.WAIT, node, arguments=build_wait(plan.expected[node]), turn=turn))
     row = Row(node, "take masters back", "if another machine has more than its share", "they reconnect")
     steps.append(make_step(Phase.TOPOLOGY, get_coordinator(cluster).host, row, describe_topology(cluster)))
     return replace(plan, steps=steps)
