@@ -41,7 +41,7 @@ BUSY := $(CHECK) $(CONTROLLER) workflows simulation short-plays short-fuzz slow-
 # Beside another cluster, a long list also takes nearly twice as long.
 ALONE := long-% other-debian-% upgrade-% \
 	$(foreach kind,core oldest newest,$(kind)-heartbeat $(kind)-tomcat_mod_jk) elasticsearch-% security selinux sbd \
-	$(addprefix rehearsal-,readme web_stack large_redis java_apps) \
+	$(addprefix rehearsal-,readme web_stack large_redis java_apps mariadb) rehearsals \
 	$(foreach kind,core oldest newest example rehearsal alone verbs estates machines matrix harm monitoring el9 ubuntu,$(kind)-redis_% $(kind)-elasticsearch)
 
 # One stage, with its output in a file, its progress on the screen, and its result in the log.
