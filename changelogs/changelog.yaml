@@ -292,6 +292,8 @@ releases:
         a value in another file is refused with file and line. Search the directories
         that adopt has written, and their vaults, for the character U+FFFD.
       - all roles - the error for a password with ``{{`` could show a part of it.
+      - all roles - while a member is down, verify no longer offers ``ha_accept``
+        for other findings, which may be consequences.
       - all roles - with a misspelt ``-e target``, a verb worked on all clusters.
       - elasticsearch - a backup also has the templates, pipelines and policies of
         the cluster. Its result names what was left out.
@@ -350,6 +352,8 @@ releases:
         now goes on only when fencing is off, and names that resource.
       - pacemaker - if the nodes did not join after a change of ``corosync.conf``,
         the cluster stayed in maintenance mode. The former file now returns.
+      - pacemaker - runs and verify waited without end for a frozen Pacemaker or corosync.
+        They now fail after 30 s, and name the daemon.
       - pacemaker - values of ``pacemaker_environment`` and ``pacemaker_sbd_options``
         are quoted where they need it.
       - pacemaker - verify did not notice a missing standby in a cluster without fencing,

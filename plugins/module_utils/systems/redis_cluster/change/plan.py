@@ -11,6 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from typing import cast
 
 from ....catalogue.finding import Finding
 from ....pipeline.endings import refuse_endings
@@ -131,7 +132,8 @@ def _wait_for_present_members(step: Step) -> Step:
     """Until the topology changes, the cluster has other members than the inventory. No turn may wait for that."""
     if step.phase is not SharedPhase.WAIT:
         return step
-    return replace(step, arguments=Wait(expected={**step.arguments["expected"], "nodes": []}))
+    expected = cast("Arguments", step.arguments["expected"])
+    return replace(step, arguments=build_wait(expected, nodes=[]))
 
 
 def get_coordinator(cluster: RedisCluster) -> RedisNode:
