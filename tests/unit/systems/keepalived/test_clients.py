@@ -37,7 +37,8 @@ CHECKED = {
 def test_the_plan_names_what_ends_on_the_master(before: dict[str, Any], effect: str) -> None:
     group = Group(2, **before).start()
     group.set_variables()
-    assert {step.node: step.clients for step in group.plan("service-ends").rows} == {"n1": effect, "n2": "nothing"}
+    reloads = [row for row in group.plan("service-ends").rows if row.action.startswith("reload")]
+    assert {row.node: row.clients for row in reloads} == {"n1": effect, "n2": "nothing"}
 
 
 @pytest.mark.parametrize(

@@ -53,6 +53,7 @@ AT_ONCE = "^n2 reload, all at once: nothing; n1 reload, all at once: nothing$"
 RESTART = "n2 restart: nothing; n1 restart: web moves, up to"
 NEW_CHECK = "n2 (reload|restart): nothing; n1 .*web moves if its new check fails$"
 INSTALL = "^(n. install support files: nothing(; |$))+$"
+WITH_TIMERS = "^n2 set a timer .*; n1 reload: nothing; n2 stop the timer: nothing; n1 stop the timer: nothing$"
 DEAF = "^refused: .*they do not hear each other"
 #: key of an instance -> its new value, and the plan
 INSTANCE_EFFECTS: dict[str, tuple[Any, str]] = {
@@ -73,10 +74,10 @@ INSTANCE_EFFECTS: dict[str, tuple[Any, str]] = {
     "arp_check": (False, RELOAD),
     "firewall_check": (True, NEW_CHECK),
     "health_checks": ([{"tcp": "80"}], NEW_CHECK),
-    "cloud_address": ({"assign_command": "/bin/true"}, "^n2 set a timer .*; n1 reload: nothing$"),
+    "cloud_address": ({"assign_command": "/bin/true"}, WITH_TIMERS),
     "garp": ({"master_refresh": 5}, RELOAD),
-    "virtual_routes": ([], "n1 reload: route 198.51.100.0/24 dev eth0 ends$"),
-    "virtual_rules": ([], "n1 reload: rule from 198.51.100.1 table 7 ends$"),
+    "virtual_routes": ([], "n1 reload: route 198.51.100.0/24 dev eth0 ends; n2 stop"),
+    "virtual_rules": ([], "n1 reload: rule from 198.51.100.1 table 7 ends; n2 stop"),
     "track_interfaces": (["lo"], NEW_CHECK),
     **dict.fromkeys(("track_scripts", "track_files", "track_processes", "track_bfds"), ([], RELOAD)),
     # Root runs it here, and gets its home directory.
@@ -119,8 +120,8 @@ EFFECTS: dict[str, list[tuple[Any, ...]]] = {
     "router_id": [("other", RELOAD)],
     "global_options": [({"vrrp_priority": -20}, RELOAD), ({"nftables": True}, RESTART)],
     "global_extra": [("vrrp_mcast_group4 224.0.0.81", RELOAD)],
-    "extra": [("static_routes {\n203.0.113.0/24 dev eth0\n}", "^n2 set a timer .*; n1 reload: nothing$")],
-    "host_extra": [("static_routes {\n203.0.113.0/24 dev eth0\n}", "^n2 set a timer .*; n1 reload: nothing$")],
+    "extra": [("static_routes {\n203.0.113.0/24 dev eth0\n}", WITH_TIMERS)],
+    "host_extra": [("static_routes {\n203.0.113.0/24 dev eth0\n}", WITH_TIMERS)],
     "script_user": [("daemon", NEW_CHECK)],
     "script_security_enabled": [(False, "install support files: nothing; n2 reload: nothing; n1 reload: nothing$")],
     "script_dir": [("/usr/local", NEW_CHECK)],
