@@ -4,7 +4,7 @@
 
 # Finds out how a drill would ask one cluster, and writes that to rehearsal_client_file, for watch.py.
 - name: Gather the facts of all nodes at once, which a drill does one by one
-  hosts: "{{ target }}"
+  hosts: "{{ target | default('all') }}"
   gather_facts: false
   tasks:
     # The drill says what is wrong with a node.
