@@ -135,7 +135,6 @@ def check_an_outage(site: Site, twin: Twin) -> None:
     settings = yaml.safe_load((site.directory / "rehearsal.yml").read_text())
     site.write("rehearsal.yml", {**settings, "variables": {**settings["variables"], "drill_budget_ms": 60_000}})
     assert twin.run("stop.yml")[0] == 0
-    twin.overheads.pop()  # It had to plan its client with the new budget.
 
 
 def check_a_change_that_is_taken_back(site: Site, twin: Twin) -> None:

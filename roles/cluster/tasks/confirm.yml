@@ -13,10 +13,9 @@
     step: keep
   register: __cluster_confirmed
 
-# After another failure, the run may not have come as far as to set the timer.
 - name: Fail if the timer has undone the settings
   ansible.builtin.fail:
     msg: The new settings have cut Ansible off, and the timer of the node has undone them.
   when:
     - __cluster_confirmed.problems | length > 0
-    - __cluster_stop_reason | default('') | length == 0
+    - not cluster_may_lack_timer | default(false) | bool

@@ -24,6 +24,8 @@
       ansible.builtin.include_tasks: ../../cluster/tasks/confirm.yml
       vars:
         cluster_timer: "{{ __cluster_steps.stop_timer }}"
+        # After a failed turn, the later nodes have set no timer.
+        cluster_may_lack_timer: "{{ __cluster_is_watched is defined and __cluster_stop_reason | length > 0 }}"
       when: "'stop_timer' in __cluster_steps"
 
 - name: Finish the change of the firewall
