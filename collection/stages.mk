@@ -31,7 +31,7 @@ ROTATION := $(LONG_LISTS) $(LONG_LISTS:long-%=other-debian-%) \
 	$(addprefix workload-,haproxy postgresql mariadb large_redis java_apps lvs web_stack) \
 	$(addprefix workload-,busy_tomcat cut_tomcat mod_jk_recipes elasticsearch_clients) \
 	$(foreach kind,el9 ubuntu,$(addprefix $(kind)-,pacemaker redis_cluster tomcat)) workflow-steps \
-	$(addprefix upgrade-,guide $(SYSTEMS)) $(addprefix rehearsal-,web_stack haproxy postgresql mariadb large_redis java_apps) \
+	$(addprefix upgrade-,guide $(SYSTEMS)) $(addprefix rehearsal-,web_stack haproxy postgresql mariadb large_redis java_apps lvs) \
 	$(addprefix cloud-,heartbeat keepalived pacemaker) $(addprefix slow-,unit simulation soak fuzz)
 ALL := $(GATE) $(ROTATION) $(CI_TEST) $(MAIN_SCENARIOS:%=core-%)
 

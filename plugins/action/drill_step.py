@@ -178,7 +178,7 @@ class ActionModule(ActionBase):
     def _watch_connection(self) -> None:
         watch_connection(self)
         is_first = self._machine.phase is Phase.CHECK and not self._machine.measurement_count
-        if is_first and self._connection.transport == "ssh":
+        if is_first and self._machine.settings.may_break and self._connection.transport == "ssh":
             self._connection.reset()  # An earlier task may have left a shared connection that is not watched.
 
     def _is_check_mode(self) -> bool:

@@ -4,8 +4,10 @@
 
 # Finds out how a drill would ask one cluster, and writes that to rehearsal_client_file, for watch.py.
 - name: Gather the facts of all nodes at once, which a drill does one by one
-  hosts: "{{ target | default('all') }}"
+  hosts: "{{ target | default('all') }},localhost"
   gather_facts: false
+  # Meanwhile, Ansible loads the code of the drill. That takes as long.
+  strategy: free
   tasks:
     # The drill says what is wrong with a node.
     - name: Gather facts
@@ -13,6 +15,12 @@
       become: "{{ drill_become | default(true) }}"
       ignore_unreachable: true
       failed_when: false
+      when: inventory_hostname != 'localhost'
+
+    - name: Load the code of the drill, and do not run it
+      steadfast.ha.drill_step:
+        phase: find
+      when: false
 
 - name: Plan the client that watches a change
   hosts: localhost

@@ -9,6 +9,7 @@ import os
 import shutil
 import subprocess
 import zipfile
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 import pytest
@@ -126,6 +127,20 @@ def test_a_worked_example_passes(site: Site, page: str) -> None:
     assert ("freeze" in [run["fault"]["kind"] for run in runs]) == (page not in ("large_redis", "postgresql"))
     if page in ("mariadb", "postgresql"):
         assert {run["probes"][0]["measures"]["lost_writes"] for run in runs} == {0}
+
+
+def test_lvs_passes(site: Site) -> None:
+    """Without ip_vs, it takes the advice of the refusal, and rehearses only the VIPs."""
+    shutil.copytree(ROOT / "examples" / "lvs", site.directory, dirs_exist_ok=True)
+    if not Path("/proc/net/ip_vs").exists():
+        assert site.rehearse() != 0
+        assert "keepalived_virtual_servers: []" in " ".join(site.output.split())
+        settings = yaml.safe_load((site.directory / "rehearsal.yml").read_text(encoding="utf-8"))
+        site.write("rehearsal.yml", {**settings, "variables": {"keepalived_virtual_servers": []}})
+    assert site.rehearse() == 0
+    report = site.read_report()
+    assert "fail" not in {step["verdict"] for step in report["steps"]}
+    assert [run["fault"]["kind"] for run in report["runs"]][-2:] == ["power_off", "power_on"]
 
 
 @pytest.mark.parametrize("system", SYSTEMS)

@@ -19,7 +19,7 @@ from ..lab import Lab, agent_process
 from ..lab.errors import LabError, log_progress
 from ..lab.identity import Identity
 from . import kept, limits, report, repository, survey
-from .clients import follow_change, format_variables, renew_clients
+from .clients import follow_budget, follow_change, format_variables, renew_clients
 from .controller import Controller, format_drill_option
 from .isolation import check_isolation
 from .kept import KeptTwin
@@ -128,9 +128,9 @@ def _run_on_twin(present: _PresentFiles, identity: Identity, record: KeptTwin, o
     isolation = check_isolation(sandbox, copy, lab, record.controller, logs / "isolation.log")
 
     controller = Controller(sandbox, logs, inventory.left_out, limits.list_replacements(inventory))
-    clients = record.clients
+    # The user may have raised a budget, as the last report has advised.
+    clients = [follow_budget(client, sandbox.settings) for client in record.clients]
     if playbook not in _DRILLS:
-        # The user may have raised a budget, as the last report has advised.
         due = [client for client in clients if client.plan and client.variables != format_variables(sandbox.settings)]
         clients = renew_clients(controller, kept.get_files(identity), clients, due)
     step = Step(f"Run of {files.name_file(playbook)}")
@@ -174,8 +174,7 @@ def _prepare_next_run(
             clients=follow_change(record.clients, present.inventory.stacks, changed_hosts),
         )
     kept.save_twin(identity, record, copy)
-    if any(client.is_outdated for client in record.clients):
-        kept.plan_clients_later(identity, lock)
+    kept.plan_clients_later(identity, record, lock)
 
 
 def _find_playbook(word: str, files: Repository) -> str:

@@ -4,9 +4,10 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import time
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -19,6 +20,7 @@ from .settings import FILE_NAME, Settings
 from .survey import Stack
 
 _POLL_SECONDS = 0.1
+_BUDGET = "drill_budget_ms"
 #: The next try waits for this playbook. It is ours, and the twin's sudo needs no terminal.
 _FAST_LOGINS = {"ANSIBLE_PIPELINING": "true"}
 
@@ -41,6 +43,24 @@ def format_variables(settings: Settings) -> str:
     """Return those variables of the optional file that a client depends on."""
     names = [name for name in settings.variables if str(name).startswith(("drill_", "ha_client_"))]
     return json.dumps({name: settings.variables[name] for name in names}, default=str)
+
+
+def follow_budget(client: Client, settings: Settings) -> Client:
+    """Return a client that fits the optional file, if only its ``drill_budget_ms`` is new. That needs no node."""
+    budget_ms = settings.variables.get(_BUDGET)
+    variables = format_variables(settings)
+    if not (client.plan and isinstance(budget_ms, (int, float)) and budget_ms > 1):
+        return client
+    former = json.loads(client.variables)
+    plan = json.loads(client.plan)
+    # A budget for all probes in the inventory may take precedence.
+    if {**former, _BUDGET: budget_ms} != json.loads(variables) or plan["budget_for_all"] != former.get(_BUDGET):
+        return client
+    plan["budget_for_all"] = budget_ms
+    for name in plan["without_own_budget"]:
+        plan["budgets"][name]["outage_ms"] = budget_ms
+        plan["budgets"][name].pop("blind_ms", None)
+    return replace(client, plan=json.dumps(plan), variables=variables)
 
 
 def follow_change(clients: Sequence[Client], stacks: Sequence[Stack], changed_hosts: Collection[str]) -> list[Client]:
@@ -66,20 +86,31 @@ def renew_clients(controller: Controller, copy: Path, clients: Sequence[Client],
 
 def plan_clients(controller: Controller, copy: Path, stacks: Sequence[Stack]) -> list[Client]:
     """Return a client for each cluster as it runs now. ``copy`` has the files that have built it."""
+    with start_planning(controller, copy, stacks) as wait_for_clients:
+        return wait_for_clients()
+
+
+@contextlib.contextmanager
+def start_planning(controller: Controller, copy: Path, stacks: Sequence[Stack]) -> Iterator[Callable[[], list[Client]]]:
+    """Do what ``plan_clients`` does beside the block. Yield a function that waits for its result."""
     of_settings = format_variables(controller.sandbox.settings)
     runs = {}
-    try:
-        for number, stack in enumerate(stacks, 1):
-            name = f"plan-client-{number}"
-            variables = json.dumps({"rehearsal_client_file": f"{EXCHANGE / name}.json"})
-            arguments = [str(TOOLS / "plan_client.yml"), *controller.list_inventories(), f"--extra-vars={variables}"]
-            runs[name] = controller.start(name, copy, *arguments, format_drill_option(stack), environment=_FAST_LOGINS)
+
+    def wait_for_clients() -> list[Client]:
         return [
             Client(stack, controller.sandbox.read_file(f"{name}.json"), is_outdated=False, variables=of_settings)
             if run.wait()
             else Client(stack, error=run.describe_failure())
             for stack, (name, run) in zip(stacks, runs.items())
         ]
+
+    try:
+        for number, stack in enumerate(stacks, 1):
+            name = f"plan-client-{number}"
+            variables = json.dumps({"rehearsal_client_file": f"{EXCHANGE / name}.json"})
+            arguments = [str(TOOLS / "plan_client.yml"), *controller.list_inventories(), f"--extra-vars={variables}"]
+            runs[name] = controller.start(name, copy, *arguments, format_drill_option(stack), environment=_FAST_LOGINS)
+        yield wait_for_clients
     finally:
         for run in runs.values():
             run.stop()

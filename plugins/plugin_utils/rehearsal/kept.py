@@ -195,8 +195,10 @@ def remove_lock(identity: Identity) -> None:
     _get_lock_file(identity).unlink(missing_ok=True)
 
 
-def plan_clients_later(identity: Identity, lock: int) -> None:
-    """Let another process plan the clients of the next run, while the user edits. It inherits the lock."""
+def plan_clients_later(identity: Identity, twin: KeptTwin, lock: int) -> None:
+    """Let another process plan the outdated clients, while the user edits. It inherits the lock."""
+    if not any(client.is_outdated for client in twin.clients):
+        return
     command = [sys.executable, "-B", str(COLLECTION / "rehearsal" / "start.py"), "plan-clients", identity.lab]
     with (_get_directory(identity) / "plan-clients.log").open("wb") as log:
         subprocess.run(  # noqa: S603 - the command is our own

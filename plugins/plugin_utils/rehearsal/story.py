@@ -11,7 +11,7 @@ from functools import partial
 from pathlib import Path
 
 from ..lab.errors import log_progress
-from .clients import plan_clients
+from .clients import Client, plan_clients, start_planning
 from .controller import Controller, format_drill_option
 from .playbooks import PlaybookRun
 from .step import Step
@@ -32,6 +32,9 @@ class Story:
     copy: Path
     #: the revision to begin with, and its copy
     former: tuple[str, Path] | None
+    is_kept: bool = False
+    #: those for the next try on a kept twin, once the second run has changed nothing
+    clients: list[Client] | None = None
 
     def play(self, *, only_runs: bool) -> list[Step]:
         """Return all steps. Those after a failure are not run."""
@@ -90,8 +93,14 @@ class Story:
             step.detail = f"Check mode does not get through on new machines: {step.detail}"
 
     def _repeat(self, step: Step) -> None:
-        run = self._start_playbook("second-run", self.copy)
-        if step.finish(run) and (changes := run.list_changes()):
+        with start_planning(self.controller, self.copy, self.survey.stacks if self.is_kept else ()) as wait_for_clients:
+            run = self._start_playbook("second-run", self.copy)
+            if not step.finish(run):
+                return
+            changes = run.list_changes()
+            if self.is_kept and not changes:
+                self.clients = wait_for_clients()
+        if changes:
             tasks = [f"'{task}' on {', '.join(hosts)}" for task, hosts in changes.items()]
             more = f", and {len(tasks) - _TASKS_SHOWN} more" if len(tasks) > _TASKS_SHOWN else ""
             shown = "; ".join(tasks[:_TASKS_SHOWN])

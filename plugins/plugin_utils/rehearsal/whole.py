@@ -47,7 +47,7 @@ def rehearse(options: Options) -> bool:
                 return _rehearse_in(directory, identity, options)
         finally:
             if record := kept.load_twin(identity):
-                kept.plan_clients_later(identity, lock)
+                kept.plan_clients_later(identity, record, lock)
                 _print_next_commands(identity, record)
             elif identity.directory.exists():
                 log_progress("removing the twin")
@@ -103,8 +103,10 @@ def _rehearse_in(directory: Path, identity: Identity, options: Options) -> bool:
     if options.keep:
         kept.save_twin(identity, record, copy)
     controller = Controller(sandbox, logs, inventory.left_out, limits.list_replacements(inventory))
-    story = Story(controller, inventory, copy, former)
+    story = Story(controller, inventory, copy, former, is_kept=options.keep)
     steps = [Step("Isolation", detail=isolation), *story.play(only_runs=options.only_runs)]
+    if story.clients:
+        kept.save_twin(identity, replace(record, clients=story.clients))
 
     about = {"steadfast.ha": inventory.collection}
     if plan.boards:

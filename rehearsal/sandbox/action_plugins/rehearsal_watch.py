@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from ansible.plugins.action import ActionBase
+from ansible_collections.steadfast.ha.plugins.module_utils.drill.analysis.measures import EVERY_PROBE
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.engine.client import list_probes
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.engine.state import Machine
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.engine.steps import plan_steps
@@ -44,6 +45,12 @@ class ActionModule(ActionBase):
                 for probe in list_probes(machine)
             ],
             "budgets": _compute_budgets(machine),
+            "budget_for_all": machine.settings.budgets.get(EVERY_PROBE),
+            "without_own_budget": [
+                probe["name"]
+                for probe in list_probes(machine)
+                if machine.settings.budgets.keys().isdisjoint([probe["name"], probe["kind"]])
+            ],
             "steady_ms": machine.settings.steady_ms,
         }
         Path(self._task.args["dest"]).write_text(json.dumps(client), encoding="utf-8")

@@ -192,3 +192,23 @@ def test_the_command_takes_the_ansible_in_the_path_or_says_that_there_is_none(tm
     assert [result.returncode for result in results] == [0, 2]
     assert "rehearse run PLAYBOOK" in results[0].stdout
     assert "Install ansible-core" in results[1].stderr
+
+
+@pytest.mark.parametrize(
+    ("variables", "fits"),
+    [
+        ({"drill_budget_ms": 9000}, True),
+        ({"drill_budget_ms": 9000, "drill_vip": "192.0.2.9"}, False),
+        ({"drill_budget_ms": "{{ other }}"}, False),
+        ({"drill_budget_ms": -1}, False),
+    ],
+)
+def test_a_new_budget_alone_needs_no_new_plan(variables: dict[str, object], fits: bool) -> None:
+    budgets = {"page": {"outage_ms": 800, "blind_ms": 800, "lost_writes": 0}, "own": {"outage_ms": 5}}
+    plan = json.dumps({"budgets": budgets, "budget_for_all": None, "without_own_budget": ["page"]})
+    client = clients.Client(Mock(), plan, variables="{}")
+    settings = Mock(variables=variables)
+    following = clients.follow_budget(client, settings)
+    assert (following.variables == clients.format_variables(settings)) == fits
+    raised = {**budgets, "page": {"outage_ms": 9000, "lost_writes": 0}}
+    assert json.loads(following.plan)["budgets"] == (raised if fits else budgets)
