@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import re
+import subprocess
 import time
 from collections.abc import Iterator
 from dataclasses import dataclass, field
@@ -28,20 +29,32 @@ class Twin:
     site: Site
     name: str
     count: int = 0
-    #: for each run, the seconds beside its playbook
+    #: for each run after a pause, the seconds beside its playbook
     overheads: list[float] = field(default_factory=list)
 
-    def run(self, *words: str) -> tuple[int, Any]:
-        """Return the exit code and the report. It follows the last command at once."""
+    def wait_until_ready(self) -> None:
+        """Take the time in which a person reads the last report, and edits."""
+        for _try in range(120):
+            if re.search(rf"{self.name} +ready", subprocess.check_output([self.site.program, "list"], text=True)):
+                return
+            time.sleep(1)
+        pytest.fail("The last command still uses the twin")
+
+    def run(self, *words: str, at_once: bool = False) -> tuple[int, Any]:
+        """Return the exit code and the report. ``at_once``, as in a script, it may have to wait for its client."""
         site = self.site
+        if not at_once:
+            self.wait_until_ready()
         self.count += 1
         site.report_directory = site.report_directory.with_name(f"kept-twin-{self.count}")
         started = time.monotonic()
         code = site.call("run", *words, f"--report-dir={site.report_directory}")
         seconds = time.monotonic() - started
         report = site.read_report()
-        self.overheads.append(round(seconds - report["steps"][-1]["seconds"], 1))
-        print(f"{words[0]} took {self.overheads[-1]} s more than its playbook")
+        overhead = round(seconds - report["steps"][-1]["seconds"], 1)
+        print(f"{words[0]} took {overhead} s more than its playbook{', and followed at once' * at_once}")
+        if not at_once:
+            self.overheads.append(overhead)
         return code, report
 
     def edit_instance(self, **changes: object) -> None:
@@ -115,7 +128,7 @@ def check_an_edit_of_the_cluster(site: Site, twin: Twin) -> None:
 
 def check_operations(twin: Twin) -> None:
     for verb in ("drain", "undrain"):
-        code, report = twin.run(f"steadfast.ha.keepalived_{verb}", "-e", "ha_node=web1")
+        code, report = twin.run(f"steadfast.ha.keepalived_{verb}", "-e", "ha_node=web1", at_once=True)
         assert (code, [entry["verdict"] for entry in report["runs"]]) == (0, ["pass"])
 
     code, report = twin.run("steadfast.ha.maintain", "-e", "maintain_reboot=yes")
