@@ -23,6 +23,8 @@ from tests.harm.model import Change, Variables
 from tests.harm.output import Outcome, Run, Task, read_task_name
 
 RECORDS = ROOT / "build" / "harm-records"
+#: To remove what a harmless change has added takes it from clients.
+_CONSENT_TO_UNDO = ("-e", "ha_accept=service-ends,shuts-out-clients")
 
 
 @dataclass(frozen=True)
@@ -163,7 +165,7 @@ class Trial:
         self, title: str, suffix: str, after: Task | None = None, act: Callable[[int], None] = lambda _pid: None
     ) -> Run:
         path = self._choose_file(title)
-        options = [] if suffix else self.change.options
+        options = [] if suffix else self.change.options or (_CONSENT_TO_UNDO if title == "undo" else [])
         names: list[str] = []
         began = time.monotonic()
         with (
