@@ -7,9 +7,10 @@ from __future__ import annotations
 import hashlib
 import json
 import os
+import re
 import signal
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -23,8 +24,6 @@ from tests.harm.model import Change, Variables
 from tests.harm.output import Outcome, Run, Task, read_task_name
 
 RECORDS = ROOT / "build" / "harm-records"
-#: To remove what a harmless change has added takes it from clients.
-_CONSENT_TO_UNDO = ("-e", "ha_accept=service-ends,shuts-out-clients")
 
 
 @dataclass(frozen=True)
@@ -89,7 +88,7 @@ class Trial:
         """Run with the former inventory after a change that has stayed. Pacemaker has to remove what that has added."""
         scope = {"pacemaker_scope": "full"} if self.example.system == "pacemaker" else {}
         self.example.write_inventory(self.change.former, scope)
-        return self._run("undo", "")
+        return self._run_with_consent("undo")
 
     def demand_former_state(self, verify_within_s: float = 0) -> None:
         """Raise AssertionError unless the former inventory is in force, and no saved state is left."""
@@ -145,7 +144,8 @@ class Trial:
 
     def _converge(self) -> None:
         self._switch_on()
-        if self.go_back().code:
+        self.example.write_inventory(self.change.former)
+        if self._run_with_consent("former").code:
             self.example.build()
             (self.example.directory / "is-built").touch()
             self._write_files()
@@ -161,11 +161,22 @@ class Trial:
                 code, output = self.example.lab.execute(node, "sh", "-ec", f"exec 2>&1\n{script}", timeout=180)
                 assert not code, f"{node}: {script} ended with {code}:\n{output[-3000:]}"
 
+    def _run_with_consent(self, title: str) -> Run:
+        """To remove what a change has added takes it from clients. So give the consent that the run asks for."""
+        run = self._run(title, "")
+        asked = re.search(r"To give it for one run, use: -e (ha_accept=\S+)", " ".join(run.output.split()))
+        return self._run(title, "", consent=("-e", asked[1])) if asked else run
+
     def _run(
-        self, title: str, suffix: str, after: Task | None = None, act: Callable[[int], None] = lambda _pid: None
+        self,
+        title: str,
+        suffix: str,
+        after: Task | None = None,
+        act: Callable[[int], None] = lambda _pid: None,
+        consent: Sequence[str] = (),
     ) -> Run:
         path = self._choose_file(title)
-        options = [] if suffix else self.change.options or (_CONSENT_TO_UNDO if title == "undo" else [])
+        options = [] if suffix else consent or self.change.options
         names: list[str] = []
         began = time.monotonic()
         with (
