@@ -166,6 +166,16 @@ def test_a_master_that_no_longer_answers_is_replaced_and_restarted(world: World)
     assert list_rows(world.plan()) == ["take over n2:7001", "restart n1:7000", "take over n1:7000"]
 
 
+def test_the_replica_of_a_master_that_no_longer_answers_restarts_after_it(world: World) -> None:
+    world.restart("n2:7001")
+    world.restart("n1:7000", running=False, run_id="")
+    assert list_rows(world.plan()) == [
+        *("take over n2:7001", "restart n1:7000"),
+        *("take over n1:7000", "restart n2:7001", "take over n1:7000"),
+    ]
+    assert not world.plan().left
+
+
 def test_after_an_upgrade_no_node_is_touched(world: World) -> None:
     world.restart("n1:7001", **DOWN)
     world.changed["n2"] = [GUARD]

@@ -123,12 +123,10 @@ def plan_way_back(situation: Situation[Params, State]) -> WayBack:
     steps += _plan_files(situation, changed, going)
 
     starting = [instance for instance in going if instance.needs_start]
-    restarted: list[_Changed] = []
-    for instance in _order_starts(situation, starting):
-        if turn := list(_plan_turn(situation, instance, restarted)):
-            steps += turn
-            restarted.append(instance)
-        else:
+    turns, restarted = _plan_turns(situation, _order_starts(situation, starting))
+    steps += turns
+    for instance in starting:
+        if instance not in restarted:
             left[instance.host] = f"{instance.name} is the last copy of its keys that runs, and is not restarted"
     if restarted and not (left or situation.lost):
         steps += _plan_failbacks(situation, going, restarted)
@@ -184,8 +182,27 @@ def _order_starts(situation: Situation[Params, State], instances: Sequence[_Chan
     )
 
 
+def _plan_turns(
+    situation: Situation[Params, State], instances: Sequence[_Changed]
+) -> tuple[list[Step], list[_Changed]]:
+    """Return the steps, and the instances that they restart.
+
+    One that has to wait for its master gets a second chance at the end. By then, it may have taken over.
+    """
+    steps: list[Step] = []
+    restarted: list[_Changed] = []
+    for instance in (*instances, *instances):
+        if instance in restarted:
+            continue
+        has_taken_over = any(step.phase is Phase.PROMOTE and step.subject == instance.name for step in steps)
+        if turn := list(_plan_turn(situation, instance, restarted, is_master=instance.is_master or has_taken_over)):
+            steps += turn
+            restarted.append(instance)
+    return steps, restarted
+
+
 def _plan_turn(
-    situation: Situation[Params, State], instance: _Changed, restarted: Sequence[_Changed]
+    situation: Situation[Params, State], instance: _Changed, restarted: Sequence[_Changed], *, is_master: bool
 ) -> Iterator[Step]:
     """Yield the restart of an instance, or nothing if that could end the service of its shard."""
     turn = Turn(instance.name)
@@ -201,7 +218,7 @@ def _plan_turn(
         return
     reason = "it runs the change"
     successors = [copy for copy in others if not copy.state["is_drained"]]
-    if not instance.is_master:
+    if not is_master:
         # After a restart, a replica cannot be elected until it has reached its master.
         if any(copy.is_master for copy in others):
             yield _make_step(Phase.RESTART_FORMER, instance, situation, "restart", reason, turn=turn)
