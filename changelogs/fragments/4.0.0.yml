@@ -41,6 +41,7 @@ minor_changes:
   - redis_cluster - a backup records the checksums of its snapshots, and a restore compares them first.
 
 bugfixes:
+  - redis_cluster - if ``maxclients`` did not fit ``redis_cluster_limit_nofile``, each later run failed. The run now takes the lower value, as a start does.
   - redis_cluster - a master that was back from a kill or a power loss before the election made its replicas delete writes that ``WAIT`` had confirmed.
   - redis_cluster - a backup replaced the former one, also with empty snapshots.
   - >-

@@ -9,7 +9,7 @@ role sets, or has set, are compared. What ``CONFIG GET`` does not return is comp
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Optional
 
@@ -239,7 +239,7 @@ def _compare_directives(
     """Record each changed directive in ``difference``, either for CONFIG SET or as a reason to restart."""
     current = running.settings.values
     started = running.started.config
-    values, immutable = (tested.values, tested.immutable) if tested else ({}, ())
+    values, immutable = (_fit_maxclients(tested.values, running), tested.immutable) if tested else ({}, ())
     for name in dict.fromkeys([*desired.names, *started.names, *running.set_since_start]):
         # The certificate is in use until the restart, also when TLS is switched off.
         is_old_tls_setting = name.startswith("tls-") and not desired.uses_tls
@@ -256,6 +256,14 @@ def _compare_directives(
                 difference.restart_changes.append(name)
             elif not difference.replaces_server or name in ("masterauth", "appendonly"):
                 difference.settings[name] = values[name]
+
+
+def _fit_maxclients(values: Mapping[str, str], running: RunningInstance) -> Mapping[str, str]:
+    """A start lowers maxclients to fit LimitNOFILE, but CONFIG SET fails. The test start has had another limit."""
+    files = parse_service(running.started.unit_text, port=0).find("LimitNOFILE").value
+    if not (files.isdigit() and "maxclients" in values):
+        return values
+    return {**values, "maxclients": str(min(int(values["maxclients"]), int(files) - _RESERVED_FILES))}
 
 
 def _list_arguments(config: Config, name: str) -> list[tuple[str, ...]]:
