@@ -89,11 +89,11 @@
               - "{{ hostvars.node1.heartbeat_vip_groups[0] }}"
               - "{{ hostvars.node1.heartbeat_vip_groups[1] | combine({'services': ['broken.service', 'steadfast-page']}) }}"
           fails: true
-          prints: "^(?!(.*failed to start group){2}).*start of broken.service, and a failover if that fails.*failed to start group.*hbctl cleanup"
+          prints: "start of broken.service, and a failover if that fails.*TAKEN BACK.*failed to start group.*The former state serves again"
         - name: Check that clients are served
           at: client
           shell: timeout 30 bash -c 'until echo > /dev/tcp/{{ hostvars.node1.lab_networks.service.vips[1] }}/8080; do sleep 1; done'
-        - {name: Remove the broken service from the group, playbook: heartbeat, with: {<<: *running, heartbeat_deadtime: "6"}}
+        - {name: Run the former inventory, playbook: heartbeat, with: {<<: *running, heartbeat_deadtime: "6"}, prints: Nothing to do}
 
         - name: Verify with an address and a link that no run has set up
           playbook: heartbeat_verify
