@@ -80,7 +80,19 @@ NEEDS_TWO_NODES = {
 ONLY_ON_NODES = {"check-fails-on-member", "failed-member", "replica-beside-master", "too-many-votes-expected"}
 
 
+#: To render a cluster takes most of the time, and no test changes a scene.
+_SCENES: dict[tuple[str, str], Scene] = {}
+
+
 def build_scene(name: str, rule: str, directory: Path) -> Scene:
+    if (name, rule) not in _SCENES:
+        _SCENES[name, rule] = _render_scene(name, rule, directory)
+    return _SCENES[name, rule]
+
+
+def _render_scene(name: str, rule: str, directory: Path) -> Scene:
+    if not rule:
+        return EXAMPLES[name].build_sound(directory)
     if rule in EXAMPLES[name].EXAMPLES:
         return EXAMPLES[name].EXAMPLES[rule](directory)
     scene = EXAMPLES[name].build_sound(directory)
@@ -239,10 +251,12 @@ def test_no_cluster_is_safe_beside_a_finding_that_may_stop_clients(name: str, ru
 
 
 @pytest.mark.parametrize(("name", "rule_name"), [key for key in CASES if set(RULES[key].needs) <= {"files", "machine"}])
-def test_a_plan_refuses_the_danger_that_it_adds(name: str, rule_name: str, tmp_path: Path) -> None:
+def test_a_plan_refuses_the_danger_that_it_adds(
+    name: str, rule_name: str, tmp_path: Path, tmp_path_factory: pytest.TempPathFactory
+) -> None:
     system = SYSTEMS[name]
     rule = RULES[name, rule_name]
-    sound = read_parts(EXAMPLES[name].build_sound(tmp_path).cluster, "plan")
+    sound = read_parts(build_scene(name, "", tmp_path_factory.mktemp("sound")).cluster, "plan")
     scene = build_scene(name, rule_name, tmp_path)
     before = {host: sound.states.get(host, state) for host, state in scene.cluster.states.items()}
     verdict = run_plan(system, scene, states=before)
