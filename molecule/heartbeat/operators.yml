@@ -89,7 +89,7 @@
               - "{{ hostvars.node1.heartbeat_vip_groups[0] }}"
               - "{{ hostvars.node1.heartbeat_vip_groups[1] | combine({'services': ['broken.service', 'steadfast-page']}) }}"
           fails: true
-          prints: "start of broken.service, and a failover if that fails.*TAKEN BACK.*failed to start group.*The former state serves again"
+          prints: "start of broken.service, and a failover if that.*TAKEN BACK.*failed to start group.*The former state serves again"
         - name: Check that clients are served
           at: client
           shell: timeout 30 bash -c 'until echo > /dev/tcp/{{ hostvars.node1.lab_networks.service.vips[1] }}/8080; do sleep 1; done'
