@@ -370,6 +370,8 @@ releases:
         counts as one with a new data format.
       - redis_cluster - blanks and quotes in ``tls-key-file-pass``, and in other directives
         of ``redis_cluster_config`` that take one text, reach the server.
+      - redis_cluster - if ``maxclients`` did not fit ``redis_cluster_limit_nofile``,
+        each later run failed. The run now takes the lower value, as a start does.
       - tomcat - ``-Dpw=Tr0ub$dor`` in ``tomcat_java_options`` reached Java as ``-Dpw=Tr0ub``,
         and a URL with ``&`` broke the start.
       - tomcat - a Tomcat that starts takes the sessions from a peer that serves and
@@ -467,6 +469,9 @@ releases:
       - tomcat - the plan also has rows for the update of workers on a balancer whose
         files stay, for the drain and the secrets of a Tomcat that leaves, and for
         the record of what health checks expect.
+      - tomcat - the rule ``parameters-dropped`` refuses a new ``maxPostSize`` or
+        ``maxParameterCount`` of 0. Tomcat then drops what users send; -1 means no
+        limit.
       release_summary: The defaults are safer. Redis keeps each write that ``WAIT``
         has confirmed, a backup of Elasticsearch has the data streams, verify fails
         without a standby, and new clusters are closed. Before you upgrade, read the

@@ -34,6 +34,7 @@ breaking_changes:
     redis_cluster - in AWX, a backup into the directory or the container of the job is refused, because AWX deletes both. Set ``ha_backup`` to a mounted volume.
 
 minor_changes:
+  - tomcat - the rule ``parameters-dropped`` refuses a new ``maxPostSize`` or ``maxParameterCount`` of 0. Tomcat then drops what users send; -1 means no limit.
   - all roles - each task that changes a node has a row in the plan. So some plans have more rows than before, for the same work.
   - all roles - a run with nothing to do takes no lock, and makes two module calls on each node. All clusters are read, planned and verified together.
   - all roles - if the change of one cluster does harm, the run changes no later cluster of that system.

@@ -200,6 +200,7 @@ EXAMPLES: dict[str, Example] = {
     "application-not-mounted": with_site(mounts=["/cart/*"]),
     "not-sticky": declared(send_options=8, mod_jk_balancer_options={"sticky_session": False}),
     "reply-timeout-too-short": declared(mod_jk_worker_options={"reply_timeout": 5000}),
+    "parameters-dropped": declared(ajp_options={"maxPostSize": 0}),
     "ajp-without-secret": declared(ajp_options={"secretRequired": False}),
     "idle-timeouts-differ": declared(ajp_options={"connectionTimeout": 20000}),
     "mount-without-worker": with_site(mounts=["/*", "/a gone"]),

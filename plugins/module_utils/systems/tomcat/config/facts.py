@@ -57,6 +57,8 @@ class TomcatFiles(TypedDict):
     packet_size: int
     #: after which an idle connection is closed; 0 for never
     idle_ms: int
+    #: the limits for the parameters of a request that are 0
+    zero_limits: list[str]
     attribute_pattern: str
     route: str
     #: Connector, Engine, Cluster, Membership and Receiver -> its location, or that of the element around it

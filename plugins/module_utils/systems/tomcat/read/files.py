@@ -78,6 +78,7 @@ def describe_tomcat(
         secret=surroundings.digest(server.secret),
         packet_size=server.packet_size,
         idle_ms=int(idle_ms) if idle_ms.isdecimal() else 0,
+        zero_limits=[name for name in ("maxParameterCount", "maxPostSize") if connector.get(name) == "0"],
         attribute_pattern=server.attribute_pattern,
         route=server.route,
         locations=locations,

@@ -322,6 +322,27 @@ _REPLY_TIMEOUT_TOO_SHORT: TomcatRule = Rule(
 )
 
 
+def _check_parameter_limits(facts: TomcatFacts) -> Iterator[Finding]:
+    for member, files in list_tomcats(facts.members):
+        for name in files["zero_limits"]:
+            text = f"{name} is 0, so the applications lose what users send"
+            yield report(member, text, files["locations"]["Connector"], name)
+
+
+#: No watch would notice it: the pages still have the status 200.
+_PARAMETERS_DROPPED: TomcatRule = Rule(
+    "parameters-dropped",
+    "high",
+    "data",
+    needs=["files"],
+    check=_check_parameter_limits,
+    title="A limit of 0 drops the parameters of requests",
+    consequence="Forms and searches arrive empty",
+    remedy="For no limit, write -1 (tomcat_ajp_options)",
+    source="Tomcat, The AJP Connector",
+)
+
+
 def _check_open_ajp(facts: TomcatFacts) -> Iterator[Finding]:
     for member, files in list_tomcats(facts.members):
         if not files["secret"] and not is_loopback(files["ajp_address"]):
@@ -379,6 +400,7 @@ RULES: Sequence[TomcatRule] = (
     _APPLICATION_NOT_MOUNTED,
     _NOT_STICKY,
     _REPLY_TIMEOUT_TOO_SHORT,
+    _PARAMETERS_DROPPED,
     _AJP_WITHOUT_SECRET,
     _IDLE_TIMEOUTS_DIFFER,
 )
