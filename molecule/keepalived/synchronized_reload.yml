@@ -25,8 +25,7 @@
       loop:
         - {name: Hide the program that sets the timer, at: node2, shell: mv /usr/bin/systemd-run /usr/bin/systemd-run.away}
         - name: Try to add the VIP
-          refusal: not all were ready for the same moment. node2 did not set its timer
-          on_all_hosts: true
+          refusal: "on node1, node2, node3: .*not all were ready for the same moment. node2 did not set its timer"
           unchanged: true
         - {name: Restore the program, at: node2, shell: mv /usr/bin/systemd-run.away /usr/bin/systemd-run}
 

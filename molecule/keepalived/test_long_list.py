@@ -135,7 +135,7 @@ def test_the_group_is_as_declared_after_the_parts(cluster: Cluster) -> None:
 @pytest.mark.spoils_cluster
 def test_a_node_that_was_set_up_by_hand_is_taken_over_only_with_consent(cluster: Cluster) -> None:
     # In a group of one, no other node can take over.
-    cluster.play("by_hand.yml", accept=["restart-without-standby:node3"])
+    cluster.play("by_hand.yml", accept=["restart-without-standby:node3", "new-check-fails:VI_1"])
     state = cluster.read_record("replaced")["node3"]
     assert state["config_file"] == "/etc/keepalived/keepalived.conf"
     assert state["held_here"] == ["VI_1"]

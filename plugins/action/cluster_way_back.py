@@ -9,6 +9,7 @@ from functools import partial
 
 from ..module_utils.checkpoint.types import Difference
 from ..module_utils.node import way_back as settings
+from ..module_utils.pipeline.errors import group_by_message
 from ..module_utils.pipeline.phases import SharedPhase, Watch
 from ..module_utils.pipeline.plan import Step, format_rows, list_rows
 from ..module_utils.pipeline.planning.baseline import HEALTHY
@@ -105,7 +106,8 @@ class ActionModule(StepAction):
             return [str(reason).removeprefix("STOPPED: ").partition(" -- ")[0]]
         errors = {host: self.task_vars["hostvars"][host]["__cluster_task_error"] for host in self.hosts}
         lost = [f"{host} no longer answers Ansible" for host in self._plan["hosts"] if host not in self.hosts]
-        return [*(f"on {host}, {error}" for host, error in errors.items() if error), *lost]
+        failures = group_by_message({host: [error] for host, error in errors.items() if error})
+        return [*(f"on {failure}" for failure in failures), *lost]
 
     def _plan_steps(self, differences: Mapping[str, Difference], failure: Failure) -> Sequence[Step]:
         """Return the steps, and add to the failure what they leave."""
