@@ -15,6 +15,7 @@ from ...module_utils.drill.report.schema import check_report
 from ...module_utils.drill.report.types import Run
 from .change import Effect
 from .controller import Controller, format_drill_option
+from .playbooks import PlaybookRun
 from .sandbox import EXCHANGE, TOOLS, Sandbox
 from .settings import FILE_NAME, Settings
 from .survey import Stack
@@ -94,7 +95,7 @@ def plan_clients(controller: Controller, copy: Path, stacks: Sequence[Stack]) ->
 def start_planning(controller: Controller, copy: Path, stacks: Sequence[Stack]) -> Iterator[Callable[[], list[Client]]]:
     """Do what ``plan_clients`` does beside the block. Yield a function that waits for its result."""
     of_settings = format_variables(controller.sandbox.settings)
-    runs = {}
+    runs: dict[str, PlaybookRun] = {}
 
     def wait_for_clients() -> list[Client]:
         return [
