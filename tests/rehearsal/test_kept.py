@@ -29,7 +29,7 @@ class Twin:
     site: Site
     name: str
     count: int = 0
-    #: for each run after a pause, the seconds beside its playbook
+    #: for each run, the seconds beside its playbook
     overheads: list[float] = field(default_factory=list)
 
     def wait_until_ready(self) -> None:
@@ -53,8 +53,7 @@ class Twin:
         report = site.read_report()
         overhead = round(seconds - report["steps"][-1]["seconds"], 1)
         print(f"{words[0]} took {overhead} s more than its playbook{', and followed at once' * at_once}")
-        if not at_once:
-            self.overheads.append(overhead)
+        self.overheads.append(overhead)
         return code, report
 
     def edit_instance(self, **changes: object) -> None:
