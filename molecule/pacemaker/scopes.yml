@@ -61,11 +61,11 @@
     - name: Try to mount a device that does not exist
       ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
-        step: {refusal: nothing does not run}
+        step: {refusal: "(?s)TAKEN BACK.*start of nothing failed.*The former state serves again"}
         pacemaker_resources:
           - {name: nothing, filesystem: {device: /dev/scenario, directory: /srv, type: ext4}}
 
-- name: Remove both resources with the full scope
+- name: Remove the resource made by hand, with the full scope
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
   vars:
     pacemaker_scope: full
@@ -75,7 +75,7 @@
   vars:
     watch_id: scopes
     watch_title: A resource made by hand, in each scope
-    watch_text: A bad parameter was refused, a resource was made by hand, kept, refused and removed, and so was one that can't run
+    watch_text: A bad parameter was refused, a resource was made by hand, kept, refused and removed, and one that can't run was taken back
     watch_budgets: "{{ drill_allowed.untouched }}"
 
 - name: Record the state after the removal
