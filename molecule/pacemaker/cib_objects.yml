@@ -212,17 +212,20 @@
         mode: "0600"
       changed_when: false
 
-    - name: Run the playbook with the export, and expect no change
+    - name: Run the playbook with the export, and expect no change of the cluster
       ansible.builtin.command:
         argv: >-
           {{ [ansible_playbook_python | dirname ~ '/ansible-playbook'] + ansible_inventory_sources | map('regex_replace', '^', '--inventory=')
           + ['steadfast.ha.pacemaker', '--extra-vars', '@' ~ scenario_proof ~ '/exported.yml', '--extra-vars', 'pacemaker_scope=refuse_on_drift'] }}
       environment: {STEADFAST_RUNS: ""}
       register: objects_declared
+      vars:
+        # The export declares the same objects in other variables, and steadfast-health keeps what is declared.
+        objects_health_updates: "{{ ('update steadfast-health' in objects_declared.stdout) | int }}"
       changed_when: false
       failed_when: >-
         objects_declared.rc != 0 or objects_exported.not_expressible | length > 0
-        or objects_declared.stdout | regex_findall('changed=(\d+)') | unique != ['0']
+        or objects_declared.stdout | regex_findall('changed=(\d+)') | map('int') | max > objects_health_updates | int
 
 - name: Remove the objects
   ansible.builtin.import_playbook: steadfast.ha.pacemaker
