@@ -18,7 +18,7 @@
       - name: Start the removed node with its old files
         at: node3
         shell: systemctl start pacemaker; timeout 120 sh -c 'until crm_mon -1 | grep "DC. node3"; do sleep 1; done'
-      - {name: Add the node again, prints: "it has files of this cluster, but is not a member"}
+      - {name: Add the node again, prints: "node3 stop, and set its files aside.*it has files of this cluster, but is not a"}
       - name: Check the quorum, and that the resource stays deleted
         at: node1
         shell: "corosync-quorumtool -s | grep -E 'Flags: +Quorate *$'; if crm_resource --list-raw | grep deleted; then exit 1; fi"
