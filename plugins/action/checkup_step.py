@@ -41,6 +41,7 @@ from ..plugin_utils.runtime.ansible_internals import (
 )
 from ..plugin_utils.runtime.ansible_version import refuse_old_ansible
 from ..plugin_utils.runtime.no_log import run_hidden
+from ..plugin_utils.runtime.workers import prepare_workers
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables.acceptance import check_accepted_names, read_acceptance
 from ..plugin_utils.variables.names import check_names, load_shared_options
@@ -80,6 +81,9 @@ class TaskResult(TypedDict, total=False):
     title: str
     text: str
     _ansible_no_log: bool
+
+
+prepare_workers()
 
 
 class ActionModule(ActionBase):

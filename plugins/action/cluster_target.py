@@ -12,7 +12,10 @@ from ansible.plugins.action import ActionBase
 from ..plugin_utils.runtime.ansible_internals import get_command_option
 from ..plugin_utils.runtime.ansible_version import refuse_old_ansible
 from ..plugin_utils.runtime.output import stop_with_reason
+from ..plugin_utils.runtime.workers import prepare_workers
 from ..plugin_utils.steps.step import TAGS
+
+prepare_workers()
 
 
 class ActionModule(ActionBase):

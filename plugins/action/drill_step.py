@@ -44,6 +44,7 @@ from ..plugin_utils.runtime.connection import watch_connection
 from ..plugin_utils.runtime.locks import find_lost_lock, release_locks
 from ..plugin_utils.runtime.no_log import run_hidden
 from ..plugin_utils.runtime.output import print_section, stop_with_reason
+from ..plugin_utils.runtime.workers import prepare_workers
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables.resolve import to_builtin
 
@@ -73,6 +74,9 @@ class _Result(TypedDict, total=False):
     report_dir: str
     #: the Python that Ansible has found on the host, so that it does not search again
     ansible_facts: object
+
+
+prepare_workers()
 
 
 class ActionModule(ActionBase):

@@ -24,6 +24,7 @@ from ..plugin_utils.runtime.ansible_internals import list_extra_names
 from ..plugin_utils.runtime.ansible_version import refuse_old_ansible
 from ..plugin_utils.runtime.locks import release_locks
 from ..plugin_utils.runtime.output import print_section
+from ..plugin_utils.runtime.workers import prepare_workers
 from ..plugin_utils.steps.results import STATE
 from ..plugin_utils.systems import SYSTEMS
 from ..plugin_utils.variables.acceptance import read_acceptance
@@ -50,6 +51,9 @@ class TaskResult(TypedDict, total=False):
     systems: dict[str, maintenance.Status]
     # plan
     result: VerbResult
+
+
+prepare_workers()
 
 
 class ActionModule(ActionBase):

@@ -24,6 +24,7 @@ from ..module_utils.pipeline.variables.options import Option
 from ..module_utils.programs.stored import NewerFormatError
 from ..plugin_utils.runtime.inventory import open_inventory
 from ..plugin_utils.runtime.node_files import read_node_file
+from ..plugin_utils.runtime.workers import prepare_workers
 from ..plugin_utils.steps import node_health, node_plan, prerequisites
 from ..plugin_utils.steps.checks import NodeChecker
 from ..plugin_utils.steps.cluster import raise_host_errors
@@ -47,6 +48,9 @@ class Chores(TaskResult):
     """Whether a playbook of the collection has to run the role node on a host."""
 
     has_chores: bool
+
+
+prepare_workers()
 
 
 class ActionModule(StepAction):

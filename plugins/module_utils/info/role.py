@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The options of SYSTEM_info that only the roles use.
 
-For each module of a run, Ansible packs all its imports, and for each call the node compiles them. That takes longer
+For each module of a run, Ansible packs all its imports, and for each call the node loads them. That takes longer
 than the reading itself. So one module answers all questions of a plan, in as few calls as their order allows.
 """
 

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Keeps the compiled modules of a zipapp. Python itself compiles each module of a zip file twice, at every start.
+"""Keeps the compiled code of a zipapp, or of a module of Ansible. Python compiles a zip file twice, at every start.
 
 A file is used only if it belongs to this user, is intact, and comes from the same source and the same Python.
 Otherwise, the module is compiled. So the cache may be missing, or be deleted at any time.
@@ -17,11 +17,11 @@ from importlib.util import MAGIC_NUMBER, source_hash, spec_from_file_location
 from types import CodeType
 from zipimport import zipimporter
 
-_PACKAGE = __name__.partition(".")[0]
+_PACKAGE = __name__.removesuffix(".programs.bytecode")
 
 
 def enable_cache(directory: str) -> None:
-    """Use a cache for all further modules of this program. Does nothing outside of a zipapp."""
+    """Use a cache for all further modules of this program. Does nothing outside of a zip file."""
     loader: object = __spec__.loader
     if isinstance(loader, zipimporter):
         sys.meta_path.insert(0, _Finder(os.path.join(directory, "bytecode")))

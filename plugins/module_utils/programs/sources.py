@@ -32,11 +32,14 @@ def collect_sources(entry: str, *others: str) -> Sources:
     main = f"import sys\n\nfrom {PACKAGE}.{entry} import main\n\nsys.exit(main(sys.argv[1:]))\n"
     sources = {"__main__.py": main.encode(), f"{PACKAGE}/__init__.py": b""}
     modules = [name.replace(".", "/") for name in (entry, *others)]
+    seen = set(modules)
     for module in modules:
         for path in (f"{module}.py", f"{module}/__init__.py"):
             if content := _read_file(path):
                 sources[f"{PACKAGE}/{path}"] = content
-                modules.extend(name for name in _list_imports(path, content.decode()) if name not in modules)
+                new = [name for name in dict.fromkeys(_list_imports(path, content.decode())) if name not in seen]
+                modules += new
+                seen.update(new)
     return sources
 
 

@@ -12,8 +12,11 @@ from ansible.errors import AnsibleError
 from ...module_utils.node.prerequisites.hosts import list_needed_names
 from ...module_utils.pipeline.inventory.clusters import ROLES, Inventory, list_members
 from ...module_utils.pipeline.inventory.scopes import Membership, check_overlap
+from ...module_utils.pipeline.system import AnySystem
+from ...module_utils.pipeline.variables.ranges import find_range
 from ..runtime.ansible_internals import get_play_id, get_strategy, get_task_id
-from ..variables.resolve import to_builtin
+from ..runtime.workers import prepare_workers
+from ..variables.resolve import load_options, to_builtin
 from .results import MEMBER, MemberResult
 from .step import StepAction, select_tags
 
@@ -83,6 +86,13 @@ class MemberAction(StepAction):
     Each system has its own, which imports it. Ansible loads an action before it starts the workers of its task, so the
     system is compiled once for a run.
     """
+
+    def __init_subclass__(cls) -> None:
+        """Load what the steps need for each host, in the same way."""
+        system: AnySystem = vars(cls)["system"]
+        load_options([system.name, *system.other_roles, "node"])
+        find_range("")  # It compiles the patterns.
+        prepare_workers()
 
     def run_step(self) -> MemberResult:
         """Evaluate no variable of the role that could fail on a host which is no member."""

@@ -47,6 +47,7 @@ LAYERS = (
     "checkup",
     "health",
     "info",
+    "code_cache.py",
 )
 #: The same for the parts of a system. The types name those of the parsers, and the parsers use the types.
 SYSTEM_LAYERS = {

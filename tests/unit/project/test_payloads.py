@@ -2,12 +2,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A module carries only code that runs on a node.
 
-Ansible packs each file that a module imports, also inside a function or under TYPE_CHECKING, and the node compiles all
-of them at each call. If this test fails, move the name that the module needs out of the controller's file.
+Ansible packs each file that a module imports, also inside a function or under TYPE_CHECKING, and sends all of them at
+each call. If this test fails, move the name that the module needs out of the controller's file.
 """
 
 from __future__ import annotations
 
+import re
+import subprocess
+import sys
+import zipfile
 from fnmatch import fnmatch
 from pathlib import Path
 
@@ -113,3 +117,49 @@ def test_a_module_for_the_prerequisites_plans_no_change(project: Path, module: s
         carried += graph[path].difference(carried)
     patterns = ("module_utils/node/prerequisites/*", "module_utils/node/types.py", "module_utils/pipeline/types.py")
     assert [path for path in carried if any(fnmatch(str(path), pattern) for pattern in patterns)] == []
+
+
+def test_the_cache_for_compiled_code_is_the_first_import_of_each_module(project: Path) -> None:
+    first_imports = {
+        path.name: match[0]
+        for path in (project / "plugins/modules").glob("*.py")
+        if (match := re.search(r"(?m)^from ansible_collections\..*", path.read_text(encoding="utf-8")))
+    }
+    assert first_imports
+    assert [name for name, line in first_imports.items() if "import code_cache" not in line] == []
+
+
+@pytest.mark.parametrize("has_directory", [True, False])
+def test_a_node_compiles_a_payload_once_and_changed_code_again(
+    project: Path, tmp_path: Path, has_directory: bool
+) -> None:
+    """Without the directory of steadfast-health, it keeps nothing."""
+    package = "ansible_collections/steadfast/ha/plugins/module_utils"
+    directory = tmp_path / "run"
+    if has_directory:
+        directory.mkdir()
+    sources = {
+        name: (project / "plugins/module_utils" / name).read_text(encoding="utf-8")
+        for name in ("code_cache.py", "programs/bytecode.py", "programs/__init__.py", "health/__init__.py")
+    }
+    sources["health/layout.py"] = f"RUNTIME_DIR = {str(directory)!r}"
+    script = f"""
+import sys
+sys.path.insert(0, "payload.zip")
+from {package.replace("/", ".")} import code_cache
+sys.addaudithook(lambda event, arguments: event == "compile" and print("compiled"))
+from {package.replace("/", ".")} import reader
+"""
+
+    def call(word: str) -> list[str]:
+        with zipfile.ZipFile(tmp_path / "payload.zip", "w") as payload:
+            for parent in (Path(package), *Path(package).parents[:-1]):
+                payload.writestr(f"{parent}/__init__.py", "")
+            for name, text in {**sources, "reader.py": f"print({word!r})"}.items():
+                payload.writestr(f"{package}/{name}", text)
+        return subprocess.check_output([sys.executable, "-I", "-c", script], cwd=tmp_path, text=True).split()
+
+    assert call("old") == ["compiled", "old"]
+    assert call("old") == (["old"] if has_directory else ["compiled", "old"])
+    assert call("new") == ["compiled", "new"]
+    assert directory.exists() == has_directory
