@@ -94,6 +94,8 @@ class Trial:
         """Raise AssertionError unless the former inventory is in force, and no saved state is left."""
         self.demand_no_saved_state()
         self.example.write_inventory(self.change.former)
+        if self.change.stops_member:
+            self.go_back().demand_outcome(Outcome.HARMLESS)
         self.demand_health(verify_within_s)
         again = self.go_back()
         again.demand(not again.code and not has_changed(again.output), "the former inventory gives changed=0")

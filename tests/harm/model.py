@@ -41,6 +41,8 @@ class Change:
     options: Sequence[str] = ()
     #: Whether Ansible connects by SSH, so that the change can cut it off. Only keepalived's machines have sshd.
     uses_ssh: bool = False
+    #: Whether ``prepare`` takes a member out. Then verify passes only after a run has brought it back.
+    stops_member: bool = False
 
 
 @dataclass(frozen=True)

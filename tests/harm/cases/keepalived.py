@@ -80,6 +80,16 @@ HARMFUL = [
         uses_ssh=True,
         word="the timer of the node has undone them",
     ),
+    HarmfulChange(
+        "rule_cuts_a_new_member_off",
+        {"web2:keepalived_extra": "static_rules {\nipproto 6 sport 22-22 blackhole\n}", "node_rollback_seconds": 20},
+        prepare={"web2": "systemctl stop keepalived; rm /etc/keepalived/keepalived.conf"},
+        stops_member=True,
+        uses_ssh=True,
+        word="the timer of the node has undone them",
+        shows_on_standby=True,
+        loses_power="web2",
+    ),
 ]
 RIGHT = [
     Change("second_vip", {f"{WEB}/addresses/2": SECOND_VIP}, options=ENDS_SECOND_VIP),

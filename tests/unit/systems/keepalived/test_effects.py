@@ -276,7 +276,7 @@ def test_another_multicast_group_is_refused() -> None:
 def test_a_node_that_starts_and_preempts_is_named() -> None:
     group = ServingGroup(instances=[{**INSTANCE, "preferred": "n2"}])
     group.stop("n2")
-    assert group.describe_plan() == "n2 start: web moves"
+    assert "n2 start: web moves" in group.describe_plan().split("; ")
 
 
 def test_a_node_that_was_stopped_by_hand_gets_only_its_files(group: ServingGroup) -> None:

@@ -67,6 +67,17 @@ def test_each_node_sets_a_timer_before_it_gets_other_routes(variables: dict[str,
     assert waits == [("n2", "n2"), ("n1", "n2"), ("n1", "n1")]
 
 
+def test_a_node_that_joins_with_routes_has_a_timer_that_stops_it() -> None:
+    group = Group(2, instances=[{**WEB, "virtual_routes": ["default via 192.0.2.1"]}])
+    assert [step for step in group.plan().steps if step.phase.key == "route_timer"] == []
+    group.start().members.append("n3")
+    (timer,) = [step for step in group.plan().steps if step.phase.key == "route_timer"]
+    assert (timer.host, timer.arguments["change"]["guard"]["back"]) == (
+        "n3",
+        [["systemctl", "stop", "keepalived.service"]],
+    )
+
+
 def test_nodes_that_get_routes_all_at_once_are_watched_before_their_timers_stop() -> None:
     group = Group(2).start()
     group.set_variables(instances=[{**WEB, "virtual_router_id": 52, "virtual_routes": ["default via 192.0.2.1"]}])

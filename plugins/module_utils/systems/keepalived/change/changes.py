@@ -40,7 +40,7 @@ def decide_change(running: Optional[RunningConfig], new_document: Document) -> C
             split_brain_risks=[],
             synchronized_changes=[],
             removed=[],
-            changes_routes=False,
+            changes_routes=bool(_list_routes(new_document)),
             newly_checked=[],
             trial_s=0,
             keeps_notify=bool(_list_notify_scripts(new_document)),

@@ -19,14 +19,17 @@ from ..types import KeepalivedCluster, KeepalivedNode
 from .phases import Phase
 
 _REASON = "other routes or rules could cut Ansible off"
+#: the action of a node -> what systemctl does to undo it, when the former file is back
+_UNDOING = {"reload": "reload", "restart": "restart", "start": "stop"}
 
 
 def add_timers(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode], steps: Sequence[Step]) -> list[Step]:
-    """Return the steps of the changing nodes, with those that set and stop their timers."""
+    """Return the steps of the changing nodes, with those that set and stop their timers. A first run has none."""
+    is_running = any(node.state["pid"] for node in cluster.nodes.values())
     changes = {
         node.host: _describe_timer(node, sum(_allow_time_s(cluster, later) for later in changing[number:]))
         for number, node in enumerate(changing)
-        if node.validation["changes_routes"] and node.validation["action"] in ("reload", "restart")
+        if is_running and node.validation["changes_routes"] and node.validation["action"] in _UNDOING
     }
     if not changes:
         return list(steps)
@@ -61,7 +64,7 @@ def _allow_time_s(cluster: KeepalivedCluster, node: KeepalivedNode) -> int:
 
 def _describe_timer(node: KeepalivedNode, seconds: int) -> PlannedChange:
     """With its former file, keepalived removes the routes and rules that it has added."""
-    load = ["systemctl", node.validation["action"], f"{node.config['service_name']}.service"]
+    load = ["systemctl", _UNDOING[node.validation["action"]], f"{node.config['service_name']}.service"]
     return PlannedChange(
         prerequisite="keepalived",
         action=f"set a timer that undoes the next step after {seconds} s",
