@@ -124,6 +124,15 @@ def test_a_removed_node_stays_in_an_exported_host_list(live: Element, builder: A
     assert "nodes" not in device
 
 
+def test_the_former_nodes_of_a_fence_device_are_no_secret(live: Element, builder: Any) -> None:
+    cibs = [live, copy.deepcopy(live)]
+    for cib, nodes in zip(cibs, ("node1 node2", "node1")):
+        builder.find(cib, "resources/primitive[@id='spare']//nvpair[@name='pcmk_host_list']").set("value", nodes)
+    (change,) = describe.list_changes(*map(describe.describe_objects, cibs))
+    assert change.message.endswith("from node1 node2 to node1")
+    assert describe.find_former_values(*cibs) == set()
+
+
 @pytest.mark.parametrize("path", [path for path, _name in SECRET_PATHS])
 @pytest.mark.parametrize("new_value", ["other", None])
 def test_a_former_value_is_not_shown_whatever_its_name(

@@ -24,7 +24,7 @@ from .elements import (
     read_pairs,
     to_text,
 )
-from .schema import RESOURCE_TAGS, SET_TAGS, is_secret, parse_duration_ms
+from .schema import FENCE_PARAMETERS, RESOURCE_TAGS, SET_TAGS, is_secret, parse_duration_ms
 
 #: shown instead of a secret
 HIDDEN = "***"
@@ -209,6 +209,8 @@ def _compare_settings(
             yield f"{prefix}{'is added' if old is None else 'becomes empty'}"
         elif not old:
             yield f"{prefix}= {new}"
+        elif name.removeprefix("parameters.") in FENCE_PARAMETERS:
+            yield f"{prefix}from {old} to {new}"
         else:
             is_parameter = name.startswith("parameters.") or is_attribute
             yield f"{prefix}from {_hide_former_values(old, new, is_parameter)} to {new}"
@@ -233,6 +235,7 @@ def find_former_values(before: Element, after: Element) -> set[str]:
             element.get("value", "")
             for path in (".//instance_attributes/nvpair", ".//recipient")
             for element in cib.findall(path)
+            if element.get("name") not in FENCE_PARAMETERS
         }
         for cib in (before, after)
     )
