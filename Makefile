@@ -91,7 +91,7 @@ stages: $(if $(filter-out lint unit,$(STAGES)),setup $(BUILD),venv) ## Run some 
 	@STEADFAST_BUILT=1 $(TOOLS)/stages $(STAGES)
 
 ##@ Single checks and measurements
-.PHONY: lint ansible-lint unit programs plays rendered simulation soak fuzz bench compare-runs many-hosts workflows sanity format
+.PHONY: lint ansible-lint unit programs plays rendered simulation soak fuzz bench compare-runs time-calls many-hosts workflows sanity format
 lint: venv ## Style, types, YAML, shell, changelog
 	@$(TOOLS)/lint
 
@@ -136,8 +136,12 @@ compare-runs: lab ## Wall time of three kinds of run, against a revision or a pu
 	@$(AS_ROOT) env PYTHONPATH=molecule/lab:. $(PYTHON_ENV) $(TOOLS)/compare_runs.py $(or $(REVISION),$(GOALS_REVISION)) $(SYSTEM) $(RUNS:%=--runs %) \
 		$(call option,public-role,$(PUBLIC_ROLE))
 
-many-hosts: setup ## Time and memory of the controller with 10, 50 and 200 stand-in hosts: make many-hosts [SYSTEM=checkup] [HOSTS="10 50"]
-	@PYTHONPATH=$(TOOLS):.:plugins:molecule/lab:tests/unit $(PYTHON_ENV) tests/bench/many_hosts.py $(SYSTEM:%=--role %) $(if $(HOSTS),--hosts $(HOSTS))
+time-calls: lab ## Wall time of each playbook and command, for a small and a large inventory (root): make time-calls [SYSTEM=heartbeat]
+	@$(AS_ROOT) env PYTHONPATH=molecule/lab:. $(PYTHON_ENV) $(TOOLS)/time_calls.py $(SYSTEM)
+
+many-hosts: setup ## Time and memory of the controller with 10, 50 and 200 stand-in hosts: make many-hosts [SYSTEM=checkup] [HOSTS="10 50"] [REVISION=9722c853]
+	@PYTHONPATH=$(TOOLS):.:plugins:molecule/lab:tests/unit $(PYTHON_ENV) tests/bench/many_hosts.py $(SYSTEM:%=--role %) $(if $(HOSTS),--hosts $(HOSTS)) \
+		$(REVISION:%=--revision %)
 
 workflows: ## Check the GitHub workflows with actionlint
 	@$(TOOLS)/workflows

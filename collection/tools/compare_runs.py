@@ -99,6 +99,11 @@ def check_out(revision: str) -> Path:
     return tree
 
 
+def sum_watches_s(output: str) -> float:
+    """Return how long the plan in the output of a run has to watch."""
+    return sum(map(int, re.findall(r"watch for (\d+) s", output)))
+
+
 def measure_run(example: UserExample, kind: str) -> Run:
     """Run the playbook of the system. Raises RuntimeError if it fails, or is not of that kind."""
     start = time.monotonic()
@@ -111,7 +116,7 @@ def measure_run(example: UserExample, kind: str) -> Run:
     tasks = re.split(r"(?m)^TASK \[", output)[1:]
     tasks_run = [task for task in tasks if re.search(r"(?m)^(ok|changed|included|failed|fatal): ", task)]
     print(f"{example.lab_name}, {kind}: {seconds:.1f} s", file=sys.stderr)
-    waits_s: float = sum(map(int, re.findall(r"watch for (\d+) s", output))) if kind == ONE_SETTING else 0
+    waits_s = sum_watches_s(output) if kind == ONE_SETTING else 0
     if kind == FIRST_RUN and isinstance(example, Pairs) and not example.public_role:
         waits_s = FIRST_WAITS_S
     return Run(seconds, len(tasks), len(tasks_run), waits_s)
@@ -175,12 +180,17 @@ def compare_with_public_role(role: Path, count: int) -> list[bool]:
     return [*results, print_row("keepalived", FIVE_PAIRS, daily_runs, PUBLIC_GOALS[FIVE_PAIRS])]
 
 
-def print_heading(revision: str, count: int) -> None:
-    """Print the machine, the versions and the names of the columns."""
+def print_machine() -> None:
+    """Print the machine and the versions of the programs."""
     model = re.search(r"(?m)^model name\s*: (.*)", Path("/proc/cpuinfo").read_text(encoding="utf-8"))
     cores = len(os.sched_getaffinity(0))
     print(f"{model[1] if model else platform.machine()}, {cores} cores, load {os.getloadavg()[0]:.1f} at the start")
     print(f"Linux {platform.release()}, Python {platform.python_version()}, ansible-core {version('ansible-core')}")
+
+
+def print_heading(revision: str, count: int) -> None:
+    """Print the conditions, and the names of the columns."""
+    print_machine()
     print(f"old: {revision}; new: {run_command(ROOT, 'git', 'describe', '--always', '--dirty').strip()}")
     print(f"Median of {count}. Tasks: all headings, and in brackets those that ran on some host.")
     print("The reduced share leaves out the waits: the watch that a plan prints, or listening and election.\n")

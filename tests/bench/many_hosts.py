@@ -9,12 +9,13 @@ from __future__ import annotations
 
 import argparse
 import json
+import re
 import shutil
 import sys
 
 import node_platforms
 import stand_in_hosts
-from compare_runs import BIN, ROOT, run_command
+from compare_runs import BIN, ROOT, check_out, run_command
 
 #: role -> its hosts, and what a complete run prints
 ROLES = {
@@ -27,6 +28,8 @@ _NODE = {**node_platforms.build_state("Debian 12"), "files": {}, "is_container":
 _COMMON_RESULTS = {"setup": {"ansible_facts": _FACTS}, "node_info": _NODE}
 #: Linear growth: a host costs no more in a large run than in a smaller one. The fifth is for noise.
 LIMIT = 1.2
+#: the highest share of the processor time that the revision needs
+GOAL = 0.3
 #: In a process of its own, because the peak of memory is that of all earlier children.
 _MEASURE = """import os, sys
 _pid, status, usage = os.wait4(os.spawnv(os.P_NOWAIT, sys.argv[1], sys.argv[1:]), 0)
@@ -67,22 +70,36 @@ def measure_role(role: str, count: int) -> tuple[float, float]:
     return seconds, memory
 
 
+def measure_revision(revision: str, role: str, count: int) -> tuple[float, float]:
+    """Return the same for another revision, by its own copy of this program and its own stand-ins."""
+    command = (BIN / "python", "tests/bench/many_hosts.py", "--role", role, "--hosts", str(count))
+    output = run_command(check_out(revision), *command, PYTHONPATH="collection/tools:.:plugins:molecule/lab:tests/unit")
+    seconds, _for_each_host, memory = re.findall(r"([\d.]+) (?:s|MiB) \|", output)
+    return float(seconds), float(memory)
+
+
 def main() -> int:
-    """Print a row for each run. Return 1 if a cost grows faster than the number of hosts."""
+    """Print a row for each run. Return 1 if a cost grows faster than the number of hosts, or misses its goal."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--role", action="append", choices=ROLES)
     parser.add_argument("--hosts", type=int, nargs="+", default=[10, 50, 200])
+    parser.add_argument("--revision", help="compare the largest run with this git revision")
     arguments = parser.parse_args()
-    is_linear = True
+    is_met = True
     print("| role | hosts | processor time | for each host | memory |\n| --- | --- | --- | --- | --- |")
     for role in arguments.role or ROLES:
         shares: list[float] = []
         for count in arguments.hosts:
             seconds, memory = measure_role(role, count)
             print(f"| {role} | {count} | {seconds:.0f} s | {seconds / count:.2f} s | {memory:.0f} MiB |", flush=True)
-            is_linear &= all(cost / count <= LIMIT * share for cost, share in zip((seconds, memory), shares))
+            is_met &= all(cost / count <= LIMIT * share for cost, share in zip((seconds, memory), shares))
             shares = [seconds / count, memory / count]
-    return 0 if is_linear else 1
+        if arguments.revision:
+            old_seconds, old_memory = measure_revision(arguments.revision, role, count)
+            cells = f"{seconds / old_seconds:.2f} | | {memory / old_memory:.2f}"
+            print(f"| {role}, as a share of {arguments.revision} | {count} | {cells} |", flush=True)
+            is_met &= seconds <= GOAL * old_seconds and memory <= old_memory
+    return 0 if is_met else 1
 
 
 if __name__ == "__main__":

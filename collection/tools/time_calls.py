@@ -1,0 +1,177 @@
+#!/usr/bin/env python3
+# SPDX-FileCopyrightText: 2026 the steadfast.ha authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Times each thing that users call, on the first example of a system and on an inventory that is ten times as large.
+
+The machines and the connection are those of ``compare_runs.py``. Beside each time stands its floor: a playbook with
+one module call on each node, plus the waits that the run cannot shorten. Needs root, and a quiet machine.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import statistics
+import sys
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from compare_runs import FIRST_WAITS_S, SETTINGS, print_machine, sum_watches_s
+from steadfast_user import UserExample
+
+_CHECK = {"url": "http://127.0.0.1/"}
+_VIPS = [f"{{{{ lab_networks.service.vips[{number}] }}}}/24" for number in range(10)]
+#: system -> ten times what its first example declares. For more hosts, see ``make many-hosts``.
+LARGE: Mapping[str, Mapping[str, object]] = {
+    "heartbeat": {
+        "heartbeat_vip_groups": [
+            {"node": "web1", "addresses": _VIPS[:1], "services": ["nginx"], "health_checks": [_CHECK]},
+            *({"node": "web1", "addresses": [vip]} for vip in _VIPS[1:]),
+        ]
+    },
+    "keepalived": {
+        "keepalived_instances": [
+            {"name": f"web{number}", "virtual_router_id": 51 + number, "addresses": [vip], "health_checks": [_CHECK]}
+            for number, vip in enumerate(_VIPS)
+        ]
+    },
+    "pacemaker": {
+        "pacemaker_resources": [{"name": f"vip{number}", "vip": {"address": _VIPS[number]}} for number in range(1, 10)]
+    },
+    "redis_cluster": {"redis_cluster_instances": [{"port": 7000 + number} for number in range(20)]},
+    "elasticsearch": {
+        "elasticsearch_index_templates": {f"logs{number}": {"index_patterns": [f"l{number}-*"]} for number in range(10)}
+    },
+    "tomcat": {
+        "tomcat_applications": [
+            {"name": name, "file": "{{ example_dir }}/demo-1.war", "pages": ["/", "/test.jsp"]}
+            for name in ("shop", *(f"shop{number}" for number in range(1, 10)))
+        ]
+    },
+}
+_ONE_CALL = [{"hosts": "all", "become": True, "gather_facts": False, "tasks": [{"ansible.builtin.ping": {}}]}]
+_SNAPSHOTS = "/srv/shared/snapshots"
+_REPOSITORY = {
+    "elasticsearch_repository_paths": [_SNAPSHOTS],
+    "elasticsearch_snapshot_repositories": {"backup": {"type": "fs", "settings": {"location": _SNAPSHOTS}}},
+}
+#: The floor of a command on a node.
+_START_OF_PYTHON = "python3 -I -c pass"
+
+
+class Timing(NamedTuple):
+    """One call, in seconds."""
+
+    name: str
+    seconds: float
+    floor_s: float
+
+
+class Timer:
+    """Times the calls on one cluster. Each method raises RuntimeError if the call fails."""
+
+    def __init__(self, example: UserExample) -> None:
+        self._example = example
+        example.write_file("one-call.json", json.dumps(_ONE_CALL))
+        self._one_call_s = statistics.median(self._run_playbook("one-call.json")[0] for _ in range(3))
+
+    def time_playbook(self, name: str, playbook: str, *options: str, waits_s: float = 0) -> Timing:
+        """Run a playbook of the collection. The watches that its plan prints count as waits."""
+        seconds, output = self._run_playbook(f"steadfast.ha.{playbook}", *options)
+        return Timing(name, seconds, self._one_call_s + waits_s + sum_watches_s(output))
+
+    def time_verb(self, verb: str, **variables: object) -> Timing:
+        """Run the playbook SYSTEM_VERB."""
+        return self.time_playbook(verb, f"{self._example.system}_{verb}", "-e", json.dumps(variables))
+
+    def time_drill(self) -> Timing:
+        """The time in which the client has to be watched counts as a wait."""
+        timing = self.time_playbook("drill", "drill", "-e", f"drill_confirm=yes ha_system={self._example.system}")
+        runs = json.loads((self._example.directory / "build/drill/report.json").read_bytes())["runs"]
+        watched_us = sum(run["span"]["end_us"] - run["span"]["begin_us"] for run in runs)
+        return timing._replace(floor_s=timing.floor_s + watched_us / 1e6)
+
+    def time_command(self, command: str) -> Timing:
+        """Run a command on the first node."""
+        return Timing(command, self._run_command(command), self._run_command(_START_OF_PYTHON))
+
+    def _run_playbook(self, *arguments: str) -> tuple[float, str]:
+        start = time.monotonic()
+        output = self._example.check_playbook(*arguments)
+        return time.monotonic() - start, output
+
+    def _run_command(self, command: str) -> float:
+        """Return the median of five. The node takes the time, so that the way to it does not count."""
+        script = f"for _ in 1 2 3 4 5; do at=$(date +%s%N); {command} >/dev/null; echo $(($(date +%s%N) - at)); done"
+        return statistics.median(map(int, self._example.shell(self._example.nodes[0], script).split())) / 1e9
+
+
+def time_calls(example: UserExample) -> Iterator[Timing]:
+    """Yield the calls in the order of a cluster's life. Raises RuntimeError."""
+    system = example.system
+    timer = Timer(example)
+    yield timer.time_playbook("first run", system, waits_s=FIRST_WAITS_S if system == "keepalived" else 0)
+    yield timer.time_playbook("nothing to do", system)
+    example.add_variables(**SETTINGS[system])
+    yield timer.time_playbook("--check", system, "--check")
+    yield timer.time_playbook("one setting", system)
+    yield timer.time_verb("verify")
+    yield timer.time_playbook("check-up", "checkup", "-e", "checkup_fail_on=never")
+    example.write_file("vault-password", "for the adopted secrets\n")
+    yield timer.time_playbook("adopt", "adopt", "--vault-password-file=vault-password")
+    yield timer.time_command("steadfast-health")
+    if system == "heartbeat":
+        yield timer.time_command("hbctl status")
+    first, second = example.nodes[:2]
+    yield timer.time_verb("drain", ha_node=first)
+    yield timer.time_verb("undrain", ha_node=first)
+    if system != "tomcat":
+        yield timer.time_verb("move", ha_node=first if system != "elasticsearch" else second)
+    yield timer.time_verb("restart")
+    yield timer.time_verb("rotate", ha_confirm=True)
+    if system in ("redis_cluster", "elasticsearch"):
+        yield timer.time_verb("backup", ha_backup="backup")
+        yield timer.time_verb("restore", ha_backup="backup", ha_confirm=True)
+    yield timer.time_drill()
+    yield timer.time_verb("uninstall", ha_confirm=True)
+
+
+def measure_size(system: str, variables: Mapping[str, object]) -> list[Timing]:
+    """Return all calls, on new machines. Raises RuntimeError."""
+    example = UserExample(system, "time-calls")
+    timings = []
+    try:
+        example.boot()
+        example.add_variables(**variables, **(_REPOSITORY if system == "elasticsearch" else {}))
+        for timing in time_calls(example):
+            print(f"{system}, {timing.name}: {timing.seconds:.2f} s, floor {timing.floor_s:.2f} s", file=sys.stderr)
+            timings.append(timing)
+    finally:
+        example.remove()
+    return timings
+
+
+def format_row(system: str, sizes: Sequence[Timing]) -> str:
+    """Return a row of the table for one call."""
+    cells = [f"{timing.seconds:.3g} | {timing.floor_s:.3g} | {timing.seconds / timing.floor_s:.1f}" for timing in sizes]
+    return f"| {system} | {sizes[0].name} | {' | '.join(cells)} |"
+
+
+def main() -> None:
+    """Print the table. Raises RuntimeError if a call fails."""
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("systems", nargs="*", metavar="SYSTEM", help=f"default: {', '.join(LARGE)}")
+    systems = parser.parse_args().systems or list(LARGE)
+    if unknown := set(systems) - set(LARGE):
+        parser.error(f"unknown system {', '.join(unknown)}: choose from {', '.join(LARGE)}")
+    print_machine()
+    print("\n| system | call | small, s | floor, s | times | large, s | floor, s | times |")
+    print("| --- " * 8 + "|", flush=True)
+    for system in systems:
+        for sizes in zip(measure_size(system, {}), measure_size(system, LARGE[system])):
+            print(format_row(system, sizes), flush=True)
+
+
+if __name__ == "__main__":
+    main()
