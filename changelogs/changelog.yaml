@@ -246,6 +246,10 @@ releases:
         an address or a command from a connected client, or asks it for a certificate.
         Change that client first, or add ``-e ha_accept=user-loses-rights`` or ``-e
         ha_accept=shuts-out-clients``, as the refusal says.
+      - redis_cluster - a run is refused if the inventory gives all instances other
+        ports. It formed an empty second cluster, and its firewall no longer closed
+        the ports of the first one. If you want a second cluster on these hosts, add
+        ``-e ha_accept=second-cluster``.
       - redis_cluster - after a crash, a master starts only when a replica has taken
         over. So a kill moves the master, until the failback a minute later. While
         a replica is frozen, its crashed master stays down. Run the playbook once

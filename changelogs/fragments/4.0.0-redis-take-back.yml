@@ -13,3 +13,6 @@ breaking_changes:
   - >-
     redis_cluster - the plan refuses a new ``min-replicas-to-write`` above ``redis_cluster_replicas``, because each write would fail. Lower it, or accept
     ``writes-need-all-replicas`` if each shard has enough replicas.
+  - >-
+    redis_cluster - a run is refused if the inventory gives all instances other ports. It formed an empty second cluster, and its firewall no longer closed
+    the ports of the first one. If you want a second cluster on these hosts, add ``-e ha_accept=second-cluster``.

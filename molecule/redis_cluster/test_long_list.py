@@ -70,7 +70,8 @@ def test_the_password_of_the_inventory_changes_in_two_runs(cluster: Cluster) -> 
 
 
 def test_a_restored_and_a_running_cluster_get_tls(cluster: Cluster) -> None:
-    part = cluster.play("tls.yml")
+    # The restore goes to a second cluster on the same machines. Its run takes the first one out of the firewall.
+    part = cluster.play("tls.yml", accept=["second-cluster", "shuts-out-clients:7000", "shuts-out-clients:7001"])
     assert_no_write_is_lost(part, "From clear to TLS")
 
 

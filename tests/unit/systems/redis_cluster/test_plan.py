@@ -312,6 +312,23 @@ def test_only_former_members_are_stopped(instance: Any, params: Any, is_stopped:
 
 
 @pytest.mark.parametrize(
+    ("declared", "other", "params", "is_refused"),
+    [
+        (create_stopped_instance(), {"id": "former"}, {}, True),
+        (create_stopped_instance(), {"id": "former", "running": False}, {}, False),
+        (create_stopped_instance(), {"id": "former"}, {"leaving_ports": [7002]}, False),
+        ({}, {"id": "former"}, {}, False),
+    ],
+)
+def test_other_ports_for_all_instances_form_no_second_cluster_without_consent(
+    declared: Any, other: Any, params: Any, is_refused: bool
+) -> None:
+    node = {"other_instances": {"7002": {**RUNNING, **other}}}
+    plan = make_plan({**declared, "action": "start"}, node=node, accept=["second-cluster"], **params)
+    assert any(finding.rule == "second-cluster" for finding in plan.findings) == is_refused
+
+
+@pytest.mark.parametrize(
     ("server", "target"),
     [
         ("redis 8.0.2", "valkey 8.1.1"),

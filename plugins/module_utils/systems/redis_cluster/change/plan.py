@@ -102,7 +102,7 @@ def plan_change(cluster: RedisCluster) -> Plan:
         findings += ask_for_repairs(params)
     return Plan(
         steps=[*_plan_server(cluster), *_plan_support_files(cluster), *steps],
-        findings=[*findings, *_check_endings(cluster)],
+        findings=[*findings, *_check_endings(cluster), *_check_second_cluster(cluster, instances)],
         new_hosts=[host for host, node in cluster.nodes.items() if _is_new(node.state)],
         new_members=[instance.name for instance in instances if instance.is_new],
         warnings=_list_warnings(cluster, preview, is_healthy=is_healthy),
@@ -171,6 +171,24 @@ def _check_endings(cluster: RedisCluster) -> list[Finding]:
         and cluster.nodes[host].state["other_instances"][str(port)]["running"]
     ]
     return refuse_endings("redis_cluster_leaving", names)
+
+
+def _check_second_cluster(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> Iterator[Finding]:
+    """Refuse other ports for all instances. No declared instance would know the running ones, or get their keys."""
+    retired = _find_retired_ports(cluster)
+    names = [
+        f"{host}:{port}"
+        for host, node in cluster.nodes.items()
+        for port, instance in node.state["other_instances"].items()
+        if instance["running"] and instance["id"] and int(port) not in retired[host]
+    ]
+    if names and all(instance.is_new for instance in instances):
+        yield refusals.SECOND_CLUSTER.refuse(
+            "",
+            f"the inventory names none of the running instances ({shorten_reasons(names)}), so it would form a second, "
+            "empty cluster",
+            "To change the ports, add the new instances first, and name the former ones in redis_cluster_leaving",
+        )
 
 
 def _has_time_for_trial(cluster: RedisCluster, instances: Sequence[PlannedInstance]) -> bool:

@@ -26,6 +26,11 @@ MEMBER_REMOVAL = Gate(
     "Its slots move away, and it is removed from the cluster",
     refusal="new",
 )
+SECOND_CLUSTER = Gate(
+    "second-cluster",
+    "All declared instances are new, and other instances of the role run",
+    "An empty cluster is formed beside them. They keep running, and the role's firewall no longer closes their ports",
+)
 REPAIR_LOSES_DATA = Gate(
     "repair-loses-data",
     "A repair is allowed that can lose writes",
@@ -134,6 +139,7 @@ GATES = (
     DATA_MOVE,
     TARGET_LACKS_MEMORY,
     MEMBER_REMOVAL,
+    SECOND_CLUSTER,
     SERVICE_ENDS,
     REPAIR_LOSES_DATA,
     RESTART_LOSES_WRITES,
