@@ -376,6 +376,9 @@ releases:
         of ``redis_cluster_config`` that take one text, reach the server.
       - redis_cluster - if ``maxclients`` did not fit ``redis_cluster_limit_nofile``,
         each later run failed. The run now takes the lower value, as a start does.
+      - redis_cluster - with ``redis_cluster_keep_clear_port`` and Redis 7.2 or newer,
+        a drill called all members unreachable. It asked them by TLS at the port without
+        TLS.
       - tomcat - ``-Dpw=Tr0ub$dor`` in ``tomcat_java_options`` reached Java as ``-Dpw=Tr0ub``,
         and a URL with ``&`` broke the start.
       - tomcat - a Tomcat that starts takes the sessions from a peer that serves and

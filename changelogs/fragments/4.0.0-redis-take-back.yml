@@ -16,3 +16,6 @@ breaking_changes:
   - >-
     redis_cluster - a run is refused if the inventory gives all instances other ports. It formed an empty second cluster, and its firewall no longer closed
     the ports of the first one. If you want a second cluster on these hosts, add ``-e ha_accept=second-cluster``.
+bugfixes:
+  - >-
+    redis_cluster - with ``redis_cluster_keep_clear_port`` and Redis 7.2 or newer, a drill called all members unreachable. It asked them by TLS at the port without TLS.

@@ -6,7 +6,7 @@ from __future__ import annotations
 
 import os
 from pathlib import Path
-from unittest.mock import Mock
+from unittest.mock import MagicMock, Mock
 
 import pytest
 from module_utils.host import systemd
@@ -15,6 +15,8 @@ from module_utils.systems.redis_cluster.config.acl import hash_password
 from module_utils.systems.redis_cluster.config.parser import parse_config
 from module_utils.systems.redis_cluster.config.replies import parse_nodes
 from module_utils.systems.redis_cluster.read import next_start, reader, settings
+from module_utils.systems.redis_cluster.read.resp import Credentials
+from module_utils.systems.redis_cluster.read.state import _read_known_members
 from module_utils.systems.redis_cluster.rules.files import describe_users
 
 
@@ -78,3 +80,19 @@ def test_a_start_needs_to_write_its_state(tmp_path: Path, monkeypatch: pytest.Mo
 def test_a_saved_member_without_a_plain_port_has_its_tls_port() -> None:
     (line,) = parse_nodes("a 192.0.2.1:0@17100,,tls-port=7100,shard-id=b master - 0 0 1 connected")
     assert line.address == "192.0.2.1:7100"
+
+
+@pytest.mark.parametrize(
+    ("saved", "uses_tls", "port"),
+    [
+        ("7000@17000,,tls-port=8000", True, 8000),
+        ("7000@17000,,tls-port=8000", False, 7000),
+        pytest.param("8000@17000,", True, 8000, id="Redis 7.0"),
+    ],
+)
+def test_a_member_with_both_ports_is_asked_at_the_port_of_its_protocol(saved: str, uses_tls: bool, port: int) -> None:
+    member = MagicMock()
+    member.connect().__enter__().call.return_value = "a 192.0.2.1:7000@17000 master - 0 0 1 connected"
+    member.read_nodes.return_value = parse_nodes(f"a 192.0.2.1:{saved} master - 0 0 1 connected")
+    (line,) = _read_known_members(member, Credentials(uses_tls=uses_tls))
+    assert line.port == port

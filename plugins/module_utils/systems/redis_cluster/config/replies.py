@@ -8,7 +8,8 @@ Source: the Redis documentation of these commands. Valkey 8 has the same format,
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
 
 from .slots import parse_ranges
 
@@ -31,6 +32,8 @@ class NodeLine:
     """(slot, id of the target). Only the line of the asked instance has it."""
     importing: tuple[tuple[int, str], ...] = ()
     """(slot, id of the source)."""
+    tls_port: int = field(default=0, compare=False)
+    """Only in nodes.conf, since Redis 7.2. ``port`` is then the one without TLS, if the member has both."""
 
     @property
     def is_myself(self) -> bool:
@@ -74,15 +77,20 @@ def parse_nodes(text: str, parsed: dict[str, NodeLine] | None = None) -> tuple[N
     return tuple(line for line in lines if "handshake" not in line.flags)
 
 
+def choose_tls_ports(saved: Sequence[NodeLine]) -> tuple[NodeLine, ...]:
+    """Return the lines of nodes.conf with the ports at which the members of a cluster with TLS are asked."""
+    return tuple(replace(line, port=line.tls_port or line.port) for line in saved)
+
+
 def _parse_line(line: str) -> NodeLine:
     try:
         node_id, address, flags, master, _ping, _pong, epoch, link, *rest = line.split()
         # host:port@busport[,hostname[,key=value...]]; the host may be an IPv6 address, or empty while unknown.
         host, _colon, ports = address.split(",", 1)[0].rpartition(":")
         port, _at, bus = ports.partition("@")
-        # The nodes.conf of Redis 8 has the port without TLS, also if that is off.
-        if port == "0" and (tls_port := re.search(r",tls-port=(\d+)", address)):
-            port = tls_port[1]
+        tls_port = match[1] if (match := re.search(r",tls-port=(\d+)", address)) else "0"
+        if port == "0":
+            port = tls_port
         slots, _bracket, marks = " ".join(rest).partition("[")
         return NodeLine(
             id=node_id,
@@ -96,6 +104,7 @@ def _parse_line(line: str) -> NodeLine:
             slots=parse_ranges(slots),
             migrating=tuple((int(slot), node) for slot, node in re.findall(r"(\d+)->-(\w+)", marks)),
             importing=tuple((int(slot), node) for slot, node in re.findall(r"(\d+)-<-(\w+)", marks)),
+            tls_port=int(tls_port),
         )
     except ValueError as error:
         raise ValueError(f"invalid line of CLUSTER NODES: {line!r} ({error})") from None

@@ -25,7 +25,7 @@ from ..config.facts import Place
 from ..config.hosts import describe_stopped_by_hand
 from ..config.memory import MemoryState
 from ..config.module_options import Connection
-from ..config.replies import NodeLine, parse_nodes
+from ..config.replies import NodeLine, choose_tls_ports, parse_nodes
 from ..rules import checks
 from ..rules.catalogue import RULES
 from ..rules.merge import build_topology
@@ -240,7 +240,7 @@ def _read_known_members(member: LocalInstance, credentials: Credentials) -> tupl
         lines = parse_nodes(client.call("CLUSTER", "NODES"))
     if credentials.uses_tls:
         # On a Unix socket, CLUSTER NODES has the ports without TLS. nodes.conf has the TLS ports.
-        ports = {line.id: line.port for line in member.read_nodes()}
+        ports = {line.id: line.port for line in choose_tls_ports(member.read_nodes())}
         lines = tuple(replace(line, port=ports.get(line.id, line.port)) for line in lines)
     return lines
 

@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import contextlib
 import math
-import re
 import time
 from collections.abc import Sequence
 from dataclasses import replace
@@ -14,7 +13,7 @@ from pathlib import Path
 
 from ...change.topology.takeover import take_over
 from ...config.parser import Config
-from ...config.replies import NodeLine, parse_fields, parse_nodes
+from ...config.replies import NodeLine, choose_tls_ports, parse_fields, parse_nodes
 from ...read.resp import Client, Credentials
 from .master import ERRORS, FAILOVER_S, LOG
 from .peers import Peers
@@ -58,13 +57,10 @@ def wait_for_successor(config: Config, data_dir: Path) -> None:
 def _read_saved_members(config: Config, data_dir: Path) -> Sequence[NodeLine]:
     """Return the members in nodes.conf. Without a readable file, the server does not start as a master of slots."""
     try:
-        text = (data_dir / "nodes.conf").read_text("utf-8").partition("\nvars ")[0]
-        if config.get("tls-cluster") == "yes":
-            # Since Redis 7.2, the address has the port without TLS.
-            text = re.sub(r":\d+(@\S*,tls-port=([1-9]\d*))", r":\2\1", text)
-        return parse_nodes(text)
+        lines = parse_nodes((data_dir / "nodes.conf").read_text("utf-8").partition("\nvars ")[0])
     except (FileNotFoundError, ValueError):
         return ()
+    return choose_tls_ports(lines) if config.get("tls-cluster") == "yes" else lines
 
 
 def _read_data_age_s(config: Config, data_dir: Path) -> float:
