@@ -23,7 +23,7 @@ from ..host.process import MAY_FAIL, HostError, Run, poll, run_commands
 from . import apply
 from .blocks import format_own_file
 from .layout import DAEMON_RELOAD
-from .state import GUARD_DIR, read_links
+from .state import GUARD_DIR, GUARD_PENDING, read_links
 from .state_types import Command, Guard, Link, Network, PlannedChange
 
 ROLLBACK_UNIT = "steadfast-network-rollback"
@@ -56,7 +56,7 @@ def set_timer(run: Run, change: PlannedChange) -> None:
     back = [*change["first"], *_stage_files("old", old_files), *change["guard"]["back"]]
     scripts = {
         "back": [
-            f"if mv {GUARD_DIR}/pending {GUARD_DIR}/undoing || test -e {GUARD_DIR}/undoing; then",
+            f"if mv {GUARD_PENDING} {GUARD_DIR}/undoing || test -e {GUARD_DIR}/undoing; then",
             "echo 'Ansible has not confirmed the change. Rolling it back.'",
             *map(_format_command, [[MAY_FAIL, "systemctl", "stop", f"{CHANGE_UNIT}.service"], *back]),
             "fi",
@@ -103,7 +103,7 @@ def check_change(run: Run, guard: Guard) -> list[str]:
 
 
 def _find_problems(run: Run, guard: Guard) -> list[str]:
-    if not os.path.exists(f"{GUARD_DIR}/pending"):
+    if not os.path.exists(GUARD_PENDING):
         return [TOO_LATE]
     if read_text(f"{GUARD_DIR}/code").strip() != "0":
         return [f"the change did not finish: {read_text(f'{GUARD_DIR}/log').strip() or 'no message'}"]
@@ -147,7 +147,7 @@ def _probe_address(device: str, address: str, own_macs: Sequence[str]) -> str:
 def keep_change(run: Run, change: PlannedChange) -> list[str]:
     """Stop the timer and record the change. Return a problem if the timer was first."""
     try:
-        os.unlink(f"{GUARD_DIR}/pending")
+        os.unlink(GUARD_PENDING)
     except FileNotFoundError:
         return [TOO_LATE]
     apply.record_finish(change)

@@ -32,6 +32,8 @@ from .stored import parse_openings
 
 #: has the scripts of a network change that is not confirmed yet
 GUARD_DIR = "/var/lib/steadfast-network"
+#: It exists until the timer fires, or is stopped.
+GUARD_PENDING = f"{GUARD_DIR}/pending"
 _PROGRAMS = ("nft", "chronyc", "semanage", "iscsiadm", "multipath")
 _DAEMONS = ("heartbeat", "keepalived", "corosync", "*redis*", "*elasticsearch*", "*tomcat*")
 #: systemd.unit(5), "Unit File Load Path"

@@ -14,7 +14,6 @@
 - name: Let keepalived load the new configuration
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/load.yml"
 
-- name: Connect again; a node that is cut off returns when its timer has run
-  ansible.builtin.wait_for_connection:
-    timeout: "{{ __cluster_steps.reconnect.guard.seconds + 120 }}"
+- name: Check that the new routes and rules have not cut Ansible off
+  ansible.builtin.include_tasks: reconnect.yml
   when: "'reconnect' in __cluster_steps"

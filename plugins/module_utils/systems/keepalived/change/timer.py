@@ -12,9 +12,10 @@ import math
 from collections.abc import Sequence
 from dataclasses import replace
 
+from ....node.state import GUARD_PENDING
 from ....node.state_types import Guard, PlannedChange
 from ....pipeline.phases import SharedPhase
-from ....pipeline.plan import Step
+from ....pipeline.plan import Step, Turn
 from ..types import KeepalivedCluster, KeepalivedNode
 from .phases import Phase
 
@@ -42,17 +43,17 @@ def add_timers(cluster: KeepalivedCluster, changing: Sequence[KeepalivedNode], s
                 Step(Phase.ROUTE_TIMER, step.host, change["action"], _REASON, arguments=arguments, turn=step.turn)
             )
         if step.phase is SharedPhase.WATCH:
-            waiting = [host for host in changes if host not in unset]
-            guarded += [
-                Step(Phase.RECONNECT, host, arguments={"guard": changes[host]["guard"]}, turn=step.turn)
-                for host in waiting
-            ]
+            guarded += [_plan_reconnect(host, timer, step.turn) for host, timer in changes.items() if host not in unset]
         is_last_watch = step.phase is SharedPhase.WATCH and not step.turn
         guarded.append(replace(step, phase=Phase.WATCH_ROUTES) if is_last_watch else step)
     return guarded + [
         Step(Phase.STOP_TIMER, host, "stop the timer", "Ansible has connected again", arguments={"change": change})
         for host, change in changes.items()
     ]
+
+
+def _plan_reconnect(host: str, timer: PlannedChange, turn: Turn | None) -> Step:
+    return Step(Phase.RECONNECT, host, arguments={"guard": timer["guard"], "pending_file": GUARD_PENDING}, turn=turn)
 
 
 def _allow_time_s(cluster: KeepalivedCluster, node: KeepalivedNode) -> int:
