@@ -63,12 +63,13 @@
         state: stopped
         masked: "{{ inventory_hostname == 'app3' }}"
 
-    - name: Expect that a run and verify warn
+    - name: Expect that a run warns, and that verify fails because no Tomcat could take over
       ansible.builtin.include_tasks: ../lab/tasks/step.yml
       vars:
         step:
           name: "{{ item }}"
           playbook: "{{ item }}"
+          fails: "{{ item == 'tomcat_verify' }}"
           prints_once: app2:main, app3:main. it was stopped by hand
       loop: [tomcat, tomcat_verify]
 
