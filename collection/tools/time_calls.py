@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Times each thing that users call, on the first example of a system and on an inventory that is ten times as large.
+"""Times the playbooks and commands, on the first example of a system and on an inventory that is ten times as large.
 
 The machines and the connection are those of ``compare_runs.py``. Beside each time stands its floor: a playbook with
 one module call on each node, plus the waits that the run cannot shorten. Needs root, and a quiet machine.
@@ -118,8 +118,6 @@ def time_calls(example: UserExample) -> Iterator[Timing]:
     yield timer.time_playbook("one setting", system)
     yield timer.time_verb("verify")
     yield timer.time_playbook("check-up", "checkup", "-e", "checkup_fail_on=never")
-    example.write_file("vault-password", "for the adopted secrets\n")
-    yield timer.time_playbook("adopt", "adopt", "--vault-password-file=vault-password")
     yield timer.time_command("steadfast-health")
     if system == "heartbeat":
         yield timer.time_command("hbctl status")
