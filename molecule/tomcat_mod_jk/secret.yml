@@ -36,11 +36,11 @@
         record_name: secret_search
         record_data: "{{ dict(ansible_play_hosts_all | zip(ansible_play_hosts_all | map('extract', hostvars, ['scenario_search', 'rc']))) }}"
 
-- name: Verify the cluster with mixed secrets
+- name: Verify the cluster after the way back
   ansible.builtin.import_playbook: steadfast.ha.tomcat_verify
   vars: {tomcat_ajp_secret: *secret}
 
-- name: Finish the change
+- name: Make the change with the right archive
   ansible.builtin.import_playbook: steadfast.ha.tomcat
   vars: {tomcat_ajp_secret: *secret}
 

@@ -72,9 +72,9 @@ def test_a_new_version_goes_through_the_workers_in_turn(cluster: Cluster) -> Non
 def test_a_change_of_the_secret_that_fails_half_way_costs_no_answer(cluster: Cluster) -> None:
     part = cluster.play("secret.yml")
     assert_users_are_served(part.drills["A new AJP secret, in two runs"])
-    # After the first run, only the first worker and the balancers have the new secret.
+    # The first run is taken back, also on the first worker and the balancers.
     exit_codes = cluster.read_record("secret_search")
-    assert {host for host, code in exit_codes.items() if code == 0} == {"app1", "lb1", "lb2"}
+    assert {host for host, code in exit_codes.items() if code != 0} == {"app1", "app2", "app3", "lb1", "lb2"}
 
 
 def test_other_kinds_of_replication_survive_a_killed_tomcat(cluster: Cluster) -> None:
