@@ -32,8 +32,9 @@ LARGE: Mapping[str, Mapping[str, object]] = {
     },
     "keepalived": {
         "keepalived_instances": [
-            {"name": f"web{number}", "virtual_router_id": 51 + number, "addresses": [vip], "health_checks": [_CHECK]}
-            for number, vip in enumerate(_VIPS)
+            {"name": "web", "virtual_router_id": 51, "addresses": _VIPS[:1], "health_checks": [_CHECK]},
+            # Ten health checks on each of two nodes would take all processor time of the lab.
+            *({"name": f"vip{at}", "virtual_router_id": 51 + at, "addresses": [_VIPS[at]]} for at in range(1, 10)),
         ]
     },
     "pacemaker": {
