@@ -72,8 +72,13 @@ def measure_role(role: str, count: int) -> tuple[float, float]:
 
 def measure_revision(revision: str, role: str, count: int) -> tuple[float, float]:
     """Return the same for another revision, by its own copy of this program and its own stand-ins."""
+    tree = check_out(revision)
+    link = tree / "collection/ansible_collections/steadfast/ha"
+    if not link.exists():
+        link.parent.mkdir(parents=True)
+        link.symlink_to(tree)
     command = (BIN / "python", "tests/bench/many_hosts.py", "--role", role, "--hosts", str(count))
-    output = run_command(check_out(revision), *command, PYTHONPATH="collection/tools:.:plugins:molecule/lab:tests/unit")
+    output = run_command(tree, *command, PYTHONPATH="collection/tools:.:plugins:molecule/lab:tests/unit")
     seconds, _for_each_host, memory = re.findall(r"([\d.]+) (?:s|MiB) \|", output)
     return float(seconds), float(memory)
 
