@@ -417,6 +417,8 @@ releases:
         a harm, all Tomcats and balancers that it has changed go back, and not only
         the one that has failed. See ``docs/systems/tomcat-changes.md``.
       minor_changes:
+      - all roles - a node that has ``steadfast-health`` keeps the compiled code of
+        the modules in ``/run/steadfast-health``, so each call is shorter.
       - all roles - a run with nothing to do takes no lock, and makes two module calls
         on each node. All clusters are read, planned and verified together.
       - all roles - each task that changes a node has a row in the plan. So some plans

@@ -18,4 +18,5 @@ breaking_changes:
     the ports of the first one. If you want a second cluster on these hosts, add ``-e ha_accept=second-cluster``.
 bugfixes:
   - >-
-    redis_cluster - with ``redis_cluster_keep_clear_port`` and Redis 7.2 or newer, a drill called all members unreachable. It asked them by TLS at the port without TLS.
+    redis_cluster - with ``redis_cluster_keep_clear_port`` and Redis 7.2 or newer, a drill called all members unreachable.
+    It asked them by TLS at the port without TLS.
