@@ -49,7 +49,7 @@ import os
 import sys
 import threading
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.readers import READERS
 from ansible_collections.steadfast.ha.plugins.module_utils.checkup.survey import read_survey
 from ansible_collections.steadfast.ha.plugins.module_utils.host.inspection import Inspector

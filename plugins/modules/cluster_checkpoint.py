@@ -63,7 +63,7 @@ difference:
 import os
 from collections.abc import Callable
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.checkpoint import steps, store
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 

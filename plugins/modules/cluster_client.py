@@ -41,7 +41,7 @@ answers:
   returned: success
 """
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.host.client import TIMEOUT_S, ask_services
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 

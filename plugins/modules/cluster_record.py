@@ -42,7 +42,7 @@ EXAMPLES = r"""
 
 import os
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.record import record_system
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.types import Footprint

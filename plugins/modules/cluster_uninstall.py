@@ -74,7 +74,7 @@ paths:
 import os
 from typing import TypedDict
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.health.installation import remove_command
 from ansible_collections.steadfast.ha.plugins.module_utils.health.layout import SERVICE as HEALTH_SERVICE
 from ansible_collections.steadfast.ha.plugins.module_utils.health.settings import list_clusters

@@ -351,7 +351,7 @@ reasons:
 
 import os
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.actions import ACTIONS, HealError
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.kinds import KINDS
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.fault.model import FaultError, FaultRefusedError

@@ -111,7 +111,7 @@ log_gaps:
 import os
 import time
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.host import network, systemd
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_bytes
 from ansible_collections.steadfast.ha.plugins.module_utils.host.listeners import read_listeners

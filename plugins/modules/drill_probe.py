@@ -279,7 +279,7 @@ samples:
   returned: when O(state=collected)
 """
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.actions import ACTIONS
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.base_directory import get_default_base
 from ansible_collections.steadfast.ha.plugins.module_utils.drill.probe.run_directory import (

@@ -44,7 +44,7 @@ EXAMPLES = r"""
 import os
 import time
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.health.drills import add_drill
 from ansible_collections.steadfast.ha.plugins.module_utils.health.settings import list_clusters
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule

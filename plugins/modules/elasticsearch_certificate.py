@@ -68,7 +68,7 @@ reasons:
   sample: ["it ends soon"]
 """
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.host.git import ignore_in_git, is_ignored_by_git
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import ValidationError

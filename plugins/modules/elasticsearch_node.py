@@ -61,7 +61,7 @@ EXAMPLES = r"""
 
 from collections.abc import Callable
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.change import allocation
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.elasticsearch.read.api import Client

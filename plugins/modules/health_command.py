@@ -45,7 +45,7 @@ EXAMPLES = r"""
 
 import os
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.health.installation import install_command
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 

@@ -69,7 +69,7 @@ routes:
 """
 
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.systems.tomcat.read.sessions import (
     check_sessions,

@@ -99,7 +99,7 @@ workers:
 
 import time
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.host.process import poll
 from ansible_collections.steadfast.ha.plugins.module_utils.pipeline.errors import suggest

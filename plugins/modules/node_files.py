@@ -109,7 +109,7 @@ import re
 import stat
 from typing import Optional, TypedDict, Union
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.host.deletion import remove_file, remove_tree
 from ansible_collections.steadfast.ha.plugins.module_utils.host.directories import list_foreign
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import (

@@ -53,7 +53,7 @@ report:
   returned: success
 """
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.daemon.migrate.pacemaker import convert_files
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_text
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule

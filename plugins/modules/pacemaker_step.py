@@ -101,7 +101,7 @@ copies:
   returned: for the steps write, keys, reset and rename
 """
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.checkpoint.store import save_entry
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import read_text
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule

@@ -82,7 +82,7 @@ failure:
 
 from urllib.parse import unquote, urlsplit
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
 from ansible_collections.steadfast.ha.plugins.module_utils.host.copies import copy_known_file
 from ansible_collections.steadfast.ha.plugins.module_utils.host.files import hash_file
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
