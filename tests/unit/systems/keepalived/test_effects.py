@@ -276,7 +276,9 @@ def test_another_multicast_group_is_refused() -> None:
 def test_a_node_that_starts_and_preempts_is_named() -> None:
     group = ServingGroup(instances=[{**INSTANCE, "preferred": "n2"}])
     group.stop("n2")
-    assert "n2 start: web moves" in group.describe_plan().split("; ")
+    assert group.describe_plan() == (
+        "n2 set a timer that undoes the next step after 45 s: nothing; n2 start: web moves; n2 stop the timer: nothing"
+    )
 
 
 def test_a_node_that_was_stopped_by_hand_gets_only_its_files(group: ServingGroup) -> None:

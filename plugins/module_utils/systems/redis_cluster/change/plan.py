@@ -182,7 +182,7 @@ def _check_second_cluster(cluster: RedisCluster, instances: Sequence[PlannedInst
         for port, instance in node.state["other_instances"].items()
         if instance["running"] and instance["id"] and int(port) not in retired[host]
     ]
-    if names and all(instance.is_new for instance in instances):
+    if names and instances and all(instance.is_new for instance in instances):
         yield refusals.SECOND_CLUSTER.refuse(
             "",
             f"the inventory names none of the running instances ({shorten_reasons(names)}), so it would form a second, "
