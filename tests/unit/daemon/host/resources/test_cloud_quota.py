@@ -22,12 +22,11 @@ from module_utils.daemon.host.resources.cloud_addresses import CloudAddresses
 from module_utils.daemon.protocol.clock import SECOND
 from module_utils.programs import user_commands
 from module_utils.systems.keepalived.programs import cloud, records
-from node_programs import install_agent_library, read_agent
+from node_programs import read_agent
 
 from simulator.samples import build_sample
 
 HOUR_S = 3600
-DURATION_S = 2 * HOUR_S
 QUOTA = {"status": 100, "assign": 50}
 
 
@@ -38,6 +37,7 @@ class Provider:
     codes: dict[str, list[int]]
     #: None for the default
     interval_s: int | None = None
+    duration_s: int = 2 * HOUR_S
     calls: list[tuple[str, float]] = field(default_factory=list)
 
     def call(self, kind: str, now: float) -> int:
@@ -69,7 +69,7 @@ def hold_with_heartbeat(provider: Provider, loop: Any) -> None:
     node = CloudAddresses(loop, SimpleNamespace(run=run), lambda *_: None)
     node.configure(replace(base, settings=replace(base.settings, cloud_commands=commands)), "n1", systemd=False)
     node.set_announced("web", True)
-    loop.run_until(start + DURATION_S * SECOND)
+    loop.run_until(start + provider.duration_s * SECOND)
 
 
 def hold_with_keepalived(provider: Provider, directory: Path, patch: pytest.MonkeyPatch) -> None:
@@ -85,7 +85,7 @@ def hold_with_keepalived(provider: Provider, directory: Path, patch: pytest.Monk
         cloud, "time", SimpleNamespace(monotonic=lambda: clock[0], sleep=lambda s: clock.append(clock.pop() + s))
     )
     patch.setattr(cloud, "load_record", lambda _name: {"options": options, "words": words, "time": clock[0]})
-    patch.setattr(cloud, "run_ip", lambda *_arguments: "blackhole" if clock[0] < DURATION_S else "")
+    patch.setattr(cloud, "run_ip", lambda *_arguments: "blackhole" if clock[0] < provider.duration_s else "")
     patch.setattr(records.syslog, "syslog", lambda *_arguments: None)
     for module in (cloud, records):
         patch.setattr(module, "RESULTS_DIR", str(directory))
@@ -98,7 +98,10 @@ def hold_with_keepalived(provider: Provider, directory: Path, patch: pytest.Monk
 def hold_with_pacemaker(provider: Provider, directory: Path) -> None:
     if os.getuid() != 0:
         pytest.skip("needs root")
-    install_agent_library(directory)
+    # The real library starts Python whenever a directory above the provider has changed, so here for each call.
+    library = directory / "lib/steadfast/common.sh"
+    library.parent.mkdir(parents=True)
+    library.write_text("may_root_run() { :; }\n")
     (directory / "provider").write_text(
         'kind=$1; shift; echo "$kind $CLOCK" >> calls; shift $((($(grep -c "$kind" calls) - 1) % $#)); exit "$1"'
     )
@@ -107,7 +110,7 @@ def hold_with_pacemaker(provider: Provider, directory: Path) -> None:
         variables[f"OCF_RESKEY_{kind}_command"] = f"/bin/sh {directory}/provider {kind} {' '.join(map(str, codes))}"
     if provider.interval_s:
         variables["OCF_RESKEY_interval_seconds"] = str(provider.interval_s)
-    clock = f"sleep() {{ CLOCK=$((CLOCK + $1)); [ $CLOCK -lt {DURATION_S} ] || exit 0; }}\n"
+    clock = f"sleep() {{ CLOCK=$((CLOCK + $1)); [ $CLOCK -lt {provider.duration_s} ] || exit 0; }}\n"
     script = clock + read_agent("cloud-address").replace("/run/", "./result")
     subprocess.run(["sh", "-c", script, "agent", "keep-route"], cwd=directory, env=variables, check=True, timeout=120)
     provider.calls = [
@@ -117,7 +120,7 @@ def hold_with_pacemaker(provider: Provider, directory: Path) -> None:
 
 @pytest.fixture(params=["heartbeat", "keepalived", pytest.param("pacemaker", marks=pytest.mark.programs)])
 def hold(request: pytest.FixtureRequest, virtual: Any, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Hold:
-    """Lets one node hold the address for two hours."""
+    """Lets one node hold the address."""
     return {
         "heartbeat": lambda provider: hold_with_heartbeat(provider, virtual),
         "keepalived": lambda provider: hold_with_keepalived(provider, tmp_path, monkeypatch),
@@ -168,7 +171,7 @@ def test_a_route_that_stays_unknown_is_read_less_often_and_assigned_rarely(hold:
 
 
 def test_an_address_that_was_taken_is_taken_back_at_the_next_read(hold: Hold) -> None:
-    provider = Provider({"assign": [0], "status": [0] * 20 + [1]}, interval_s=10)
+    provider = Provider({"assign": [0], "status": [0] * 20 + [1]}, interval_s=10, duration_s=300)
     hold(provider)
     reads = provider.list_times("status")
     assert reads[20] - reads[19] == 10
