@@ -60,9 +60,9 @@ HARMFUL = [
     HarmfulChange(
         "blocked_port",
         {"pacemaker_links": [{"number": 0, "mcastport": 5410}]},
-        # A ping still gets through.
-        prepare={"web3": "ip rule add ipproto udp dport 5410 blackhole"},
-        clean_up={"web3": "ip rule delete ipproto udp dport 5410 blackhole || true"},
+        # 17 is UDP. A ping still gets through.
+        prepare={"web3": "ip rule add ipproto 17 dport 5410 blackhole"},
+        clean_up={"web3": "ip rule delete ipproto 17 dport 5410 blackhole || true"},
         word="corosync cannot reach web3",
         shows_on_standby=True,
         loses_power="web2",
