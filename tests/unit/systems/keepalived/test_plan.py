@@ -74,7 +74,7 @@ def test_a_node_that_joins_with_routes_has_a_timer_that_stops_it() -> None:
     (timer,) = [step for step in group.plan().steps if step.phase.key == "route_timer"]
     assert (timer.host, timer.arguments["change"]["guard"]["back"]) == (
         "n3",
-        [["systemctl", "stop", "keepalived.service"]],
+        [["touch", "/run/steadfast-stopped-keepalived.service"], ["systemctl", "stop", "keepalived.service"]],
     )
 
 

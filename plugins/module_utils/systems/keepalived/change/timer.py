@@ -12,6 +12,7 @@ import math
 from collections.abc import Sequence
 from dataclasses import replace
 
+from ....host.systemd import STOP_MARK
 from ....node.state import GUARD_PENDING
 from ....node.state_types import Guard, PlannedChange
 from ....pipeline.phases import SharedPhase
@@ -65,7 +66,9 @@ def _allow_time_s(cluster: KeepalivedCluster, node: KeepalivedNode) -> int:
 
 def _describe_timer(node: KeepalivedNode, seconds: int) -> PlannedChange:
     """With its former file, keepalived removes the routes and rules that it has added."""
-    load = ["systemctl", _UNDOING[node.validation["action"]], f"{node.config['service_name']}.service"]
+    verb, unit = _UNDOING[node.validation["action"]], f"{node.config['service_name']}.service"
+    # Without the mark, later runs would take the stop for that of an operator.
+    mark = [["touch", STOP_MARK + unit]] if verb == "stop" else []
     return PlannedChange(
         prerequisite="keepalived",
         action=f"set a timer that undoes the next step after {seconds} s",
@@ -79,6 +82,6 @@ def _describe_timer(node: KeepalivedNode, seconds: int) -> PlannedChange:
         before={},
         wanted=None,
         is_early=False,
-        guard=Guard(seconds=seconds, back=[load]),
+        guard=Guard(seconds=seconds, back=[*mark, ["systemctl", verb, unit]]),
         undo=None,
     )
