@@ -19,6 +19,7 @@ from module_utils.pipeline.errors import ValidationError
 from module_utils.pipeline.plan import Plan, Row
 from module_utils.pipeline.refusal import RefusalError
 from module_utils.pipeline.types import Request
+from module_utils.systems.tomcat.change.catalina import copies as node_gate
 from module_utils.systems.tomcat.change.plan import plan_change
 from module_utils.systems.tomcat.system import TOMCAT
 from pipeline_run import collect_arguments, decide, list_turns
@@ -323,6 +324,31 @@ def test_the_plan_names_what_the_running_tomcats_do_not_copy(
     states["app2"]["instances"]["main"].update(running)
     monkeypatch.setattr(model, "read_states", lambda _hosts: states)
     assert [step.node for step in model.plan(after).rows if effect in step.clients] == ["app2/main"]
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "kind", "failing"),
+    [
+        (6, 8, "differs", ["app1"]),
+        (8, 6, "differs", ["app2"]),
+        (6, 8, "lacks", ["app1", "app2"]),
+    ],
+)
+def test_a_start_does_not_fail_for_attributes_that_an_asynchronous_peer_has_not_copied(
+    before: int, after: int, kind: str, failing: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    plan = ClusterModel(make_inventory("12", send_options=before)).plan(make_inventory("12", send_options=after))
+
+    def fails(restart: Any) -> bool:
+        gaps = [{"kind": kind, "path": "/shop", "count": 1, "source": peer["id"]} for peer in restart["peers"]]
+        monkeypatch.setattr(node_gate, "read_copies", lambda *_: {"gaps": gaps, "is_partial": False})
+        return bool(
+            node_gate.check_transfer(None, {"main": None}, restart["copy_check"], restart["asynchronous_peers"])
+        )
+
+    monkeypatch.setattr(node_gate, "_TRANSFER_WAIT_S", 0)
+    turns = collect_turns(plan, "restart")
+    assert [host for turn in turns for host, arguments in turn.items() if fails(arguments["instances"])] == failing
 
 
 def test_the_plan_names_the_packages_and_the_account() -> None:

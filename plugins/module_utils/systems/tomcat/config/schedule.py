@@ -90,6 +90,7 @@ def _predict_state(instance: TomcatInstance, backend: Backend) -> InstanceState:
         ports=[port for port in opened if port > 0],
         attribute_pattern="",
         peer_timeout_ms=0,
+        is_asynchronous=False,
         replication=[],
         session_filters=[],
         not_replicated=[],

@@ -12,7 +12,8 @@ from ....catalogue.facts import Facts, Member
 from ....catalogue.finding import Finding
 from ....catalogue.remedy import ValueAdvice
 from ....catalogue.rule import Rule
-from ..config.catalina.types import SEND_FLAGS, InstanceState
+from ..config.catalina.parser import copies_asynchronously
+from ..config.catalina.types import InstanceState
 from ..config.facts import BalancerFacts, Element, Files, MountFacts, SiteFacts, Target, TomcatFiles, WorkerFacts
 from ..config.mod_jk.parser import find_worker
 from ..config.mod_jk.types import BalancerState
@@ -166,12 +167,7 @@ def group_peers(facts: TomcatFacts) -> list[list[Tomcat]]:
 
 
 def list_asynchronous_clusters(tomcat: Tomcat) -> Iterator[Element]:
-    """Yield each <Cluster> with which a user gets a page before the peers have its changes. That is the default."""
+    """Yield each <Cluster> with which a user gets a page before the peers have its changes."""
     for element in tomcat.files["elements"]:
-        options = element["attributes"].get("channelSendOptions", "8")
-        if options.isdecimal():
-            is_synchronous = bool(int(options) & SEND_FLAGS["synchronized_ack"])
-        else:
-            is_synchronous = any(word.strip() in ("sync", "synchronized_ack") for word in options.split(","))
-        if element["tag"] == "Cluster" and not is_synchronous:
+        if element["tag"] == "Cluster" and copies_asynchronously(element["attributes"]):
             yield element

@@ -40,6 +40,11 @@ def describe_gap(instance: str, gap: Gap) -> Finding:
     return rule.complete(Finding("", texts[gap["kind"]], subject=gap["path"]))
 
 
+def is_from_delay(gap: Gap, asynchronous_peers: Collection[str]) -> bool:
+    """Asynchronous copies miss changes also without a crash, as the rule asynchronous-replication warns."""
+    return gap["kind"] == "differs" and gap["source"] in asynchronous_peers
+
+
 def refuse_gaps(instance: str, copies: Copies, ignored: Collection[str]) -> list[Finding]:
     """Return why no Tomcat may stop, by the report of one instance. What it lacks of ``ignored`` peers is not lost."""
     gaps = [gap for gap in copies["gaps"] if gap["source"] not in ignored]
@@ -70,10 +75,9 @@ def _list_findings(facts: TomcatFacts, kinds: Collection[str]) -> Iterator[Findi
         for gap in copies["gaps"]:
             if gap["kind"] in kinds:
                 finding = describe_gap(name, gap)
-                # Asynchronous copies miss changes also without a crash, as asynchronous-replication warns.
                 # After a cut, sessions-out-of-date fails for the same sessions.
-                is_expected = gap["kind"] == "differs" and gap["source"] in asynchronous
-                yield replace(finding, stake="data") if is_expected or is_from_cut(states, name, gap) else finding
+                is_expected = is_from_delay(gap, asynchronous) or is_from_cut(states, name, gap)
+                yield replace(finding, stake="data") if is_expected else finding
 
 
 def _check_sessions(facts: TomcatFacts) -> Iterator[Outcome]:

@@ -4,7 +4,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping
 
 from .....catalogue.acceptance import Acceptance
 from .....catalogue.finding import Finding
@@ -17,7 +17,7 @@ from ...read.copies import read_copies, request_page
 from ...read.journal import read_log_faults
 from ...read.membership import identify_member, list_members_as_written
 from ...read.units import InstanceUnit
-from ...rules.copies import refuse_gaps, refuse_unknown
+from ...rules.copies import is_from_delay, refuse_gaps, refuse_unknown
 
 #: A Tomcat serves only when the transfer of the sessions has ended. It does not ask for them again.
 _TRANSFER_WAIT_S = 5
@@ -54,13 +54,19 @@ def _request_resending(name: str, unit: InstanceUnit, check: CopyCheck) -> Itera
             yield refuse_unknown(f"instance {name}", f"{member} has not yet sent the values that were changed in place")
 
 
-def check_transfer(run: Run, units: Mapping[str, InstanceUnit], check: CopyCheck) -> str:
-    """Return the refusal if these instances have started without the sessions of their peers, or ''."""
+def check_transfer(
+    run: Run, units: Mapping[str, InstanceUnit], check: CopyCheck, asynchronous_peers: Collection[str]
+) -> str:
+    """Return the refusal if these instances have started without the sessions of their peers, or ''.
+
+    An instance gets all sessions from one peer. That peer may already lack attributes of an asynchronous one.
+    """
 
     def find_gaps() -> list[Finding]:
         findings = []
         for name, unit in units.items():
             copies = read_copies(unit, check["peers"])
+            copies["gaps"] = [gap for gap in copies["gaps"] if not is_from_delay(gap, asynchronous_peers)]
             findings += refuse_gaps(f"instance {name}", copies, check["ignored"])
             if copies["is_partial"]:
                 faults = [fault for fault in read_log_faults(run, unit) if fault["rule"] == "replication-errors"]

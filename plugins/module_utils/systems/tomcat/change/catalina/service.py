@@ -177,7 +177,10 @@ def wait_for_members(
 
 def _check_transfer(run: Run, service_name: str, restart: Restart) -> str:
     check = restart["copy_check"]
-    return copies.check_transfer(run, _read_units(run, service_name, restart["start"]), check) if check else ""
+    if not check:
+        return ""
+    units = _read_units(run, service_name, restart["start"])
+    return copies.check_transfer(run, units, check, restart["asynchronous_peers"])
 
 
 def _read_units(run: Run, service_name: str, names: Sequence[str]) -> dict[str, InstanceUnit]:

@@ -18,6 +18,7 @@ from .....parsing.text import TextError, unify_line_ends
 from .....parsing.xml_text import MalformedError, check_xml, decode_xml
 from ..ajp_settings import DEFAULT_PACKET_SIZE, hash_secret
 from ..ports import Listener
+from .types import SEND_FLAGS
 
 _PROPERTY = re.compile(r"\$\{([^{}]*)\}")
 #: Interceptors that change or filter messages, and the attributes that decide who can read a message.
@@ -84,6 +85,11 @@ class Server:
         ]
 
     @property
+    def is_asynchronous(self) -> bool:
+        """Whether a user gets a page before the peers have its changes."""
+        return any(copies_asynchronously(cluster.attrib) for cluster in self.document.root.iter("Cluster"))
+
+    @property
     def receiver(self) -> Optional[Listener]:
         """Where it receives sessions; None without a cluster."""
         return next((listener for listener, _line in self.listeners if listener.kind == "cluster"), None)
@@ -95,6 +101,14 @@ class Assignment:
 
     value: str
     line: int
+
+
+def copies_asynchronously(attributes: Mapping[str, str]) -> bool:
+    """Return whether a <Cluster> with these attributes does not wait for its peers. That is the default."""
+    options = attributes.get("channelSendOptions", "8")
+    if options.isdecimal():
+        return not int(options) & SEND_FLAGS["synchronized_ack"]
+    return not any(word.strip() in ("sync", "synchronized_ack") for word in options.split(","))
 
 
 def parse_xml(text: str) -> Document:

@@ -360,6 +360,8 @@ class InstanceState(TypedDict):
     not_replicated: list[str]
     #: milliseconds that a request may wait for a peer that is silent; 0 without a cluster
     peer_timeout_ms: int
+    #: whether it copies a session only after the answer
+    is_asynchronous: bool
     #: ``ADDRESS:PORT`` at which it receives sessions, or ''
     receiver: str
     #: None without a cluster, and if the instance does not report it
@@ -404,6 +406,8 @@ class Restart(TypedDict):
     peers: list[Peer]
     #: None if they need not have the sessions of their peers afterwards
     copy_check: Optional[CopyCheck]
+    #: the ids of those peers whose copies can lack attributes at any time
+    asynchronous_peers: list[str]
 
 
 class RestoreInstances(TypedDict):
