@@ -13,6 +13,7 @@ import pytest
 from module_utils.host.process import poll
 from module_utils.pipeline.errors import ValidationError
 from module_utils.systems.tomcat.read import sessions
+from module_utils.systems.tomcat.read.instances import END_SESSION
 from tomcat_model import collect_turns
 
 pytestmark = pytest.mark.needs_root
@@ -102,3 +103,17 @@ def test_tomcats_that_start_at_once_lack_no_session_of_the_role(site: Any) -> No
     gaps = site.read_states()["app3"]["instances"]["main"]["copies"]["gaps"]
     assert site.run_task("restart", "app1", turn["app1"]) == ""
     assert gaps == []
+
+
+@pytest.mark.slow
+def test_the_sessions_of_the_role_stop_no_change_with_asynchronous_copies(site: Any) -> None:
+    """Asynchronous messages overtake each other. A session's end or its first attribute may arrive before its begin."""
+    before = site.variables
+    site.apply(site.plan(send_options=8))
+    site.wait_until_healthy()
+    for _request in range(200):
+        sessions.fetch(f"{site.url}/shop/cart.jsp", "", END_SESSION)
+        sessions.fetch(f"{site.url}/shop/cart.jsp")
+    site.variables = before
+    site.apply(site.plan())
+    assert "not-copied" not in str(site.wait_until_healthy())

@@ -20,7 +20,7 @@ from ..config.ports import is_loopback, is_wildcard
 from ..config.rollout import ANY_PATH, Batch, Rollout
 from ..config.states import list_carried_pages, list_peers_lacking_writes
 from ..read.cluster import describe_rendered_balancer
-from ..rules.copies import refuse_gaps, refuse_unknown
+from ..rules.copies import leave_out_delays, refuse_gaps, refuse_unknown
 from ..rules.workers import find_config_errors, find_mount_errors, find_shadowed_sites
 from ..types import TomcatCluster
 from .effects import list_ending_pages, list_ending_paths, list_ending_ports, list_restricted_ports
@@ -224,12 +224,16 @@ def check_reported_members(
 
 
 def check_copies(rollout: Rollout, ignored: Collection[str]) -> Iterator[Finding]:
-    """Yield the sessions that have no copy now, except those of ``ignored`` peers. The nodes check again later."""
+    """Yield the sessions that have no copy now, except those of ``ignored`` peers. The nodes check again later.
+
+    By then, an asynchronous peer has sent the attributes again that its copies lack.
+    """
+    asynchronous = rollout.list_asynchronous_instances()
     for name, state in rollout.instances.items():
         copies = state["copies"]
         if not copies or name not in rollout.targets:
             continue
-        yield from refuse_gaps(name, copies, ignored)
+        yield from refuse_gaps(name, leave_out_delays(copies, asynchronous), ignored)
         if copies.get("lacks_resending"):
             reason = "it cannot send the values that were changed in place"
             remedy = "First run steadfast.ha.tomcat with version 3.0.0 of the collection"

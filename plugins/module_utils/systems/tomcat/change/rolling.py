@@ -363,9 +363,7 @@ class RollingChange:
             failing=sorted({page for state in states.values() for page in state["failing"] if fails_everywhere(page)}),
             peers=[peer for peer in self._peers if peer["id"] in peers],
             copy_check=copy_check,
-            asynchronous_peers=[
-                name for name, state in self.rollout.instances.items() if name in peers and state["is_asynchronous"]
-            ],
+            asynchronous_peers=[name for name in self.rollout.list_asynchronous_instances() if name in peers],
         )
 
     def _plan_membership_wait(self, turn_name: str, ids: Sequence[str] = (), *, needs_members: bool = True) -> None:

@@ -115,6 +115,10 @@ class Rollout:
             if counts.get(application) != 0
         ]
 
+    def list_asynchronous_instances(self) -> list[str]:
+        """Return the instances that copy a session only after the answer."""
+        return [name for name, state in self.instances.items() if state["is_asynchronous"]]
+
     def list_clustered_instances(self) -> list[str]:
         """Return the instances that run now, and that have the settings with which all will share sessions."""
         return [

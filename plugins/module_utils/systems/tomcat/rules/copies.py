@@ -40,9 +40,14 @@ def describe_gap(instance: str, gap: Gap) -> Finding:
     return rule.complete(Finding("", texts[gap["kind"]], subject=gap["path"]))
 
 
-def is_from_delay(gap: Gap, asynchronous_peers: Collection[str]) -> bool:
+def _is_from_delay(gap: Gap, asynchronous_peers: Collection[str]) -> bool:
     """Asynchronous copies miss changes also without a crash, as the rule asynchronous-replication warns."""
     return gap["kind"] == "differs" and gap["source"] in asynchronous_peers
+
+
+def leave_out_delays(copies: Copies, asynchronous_peers: Collection[str]) -> Copies:
+    """Return a report without the attributes that asynchronous peers have not copied."""
+    return {**copies, "gaps": [gap for gap in copies["gaps"] if not _is_from_delay(gap, asynchronous_peers)]}
 
 
 def refuse_gaps(instance: str, copies: Copies, ignored: Collection[str]) -> list[Finding]:
@@ -76,7 +81,7 @@ def _list_findings(facts: TomcatFacts, kinds: Collection[str]) -> Iterator[Findi
             if gap["kind"] in kinds:
                 finding = describe_gap(name, gap)
                 # After a cut, sessions-out-of-date fails for the same sessions.
-                is_expected = is_from_delay(gap, asynchronous) or is_from_cut(states, name, gap)
+                is_expected = _is_from_delay(gap, asynchronous) or is_from_cut(states, name, gap)
                 yield replace(finding, stake="data") if is_expected else finding
 
 

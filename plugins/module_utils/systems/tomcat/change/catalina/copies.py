@@ -17,7 +17,7 @@ from ...read.copies import read_copies, request_page
 from ...read.journal import read_log_faults
 from ...read.membership import identify_member, list_members_as_written
 from ...read.units import InstanceUnit
-from ...rules.copies import is_from_delay, refuse_gaps, refuse_unknown
+from ...rules.copies import leave_out_delays, refuse_gaps, refuse_unknown
 
 #: A Tomcat serves only when the transfer of the sessions has ended. It does not ask for them again.
 _TRANSFER_WAIT_S = 5
@@ -65,8 +65,7 @@ def check_transfer(
     def find_gaps() -> list[Finding]:
         findings = []
         for name, unit in units.items():
-            copies = read_copies(unit, check["peers"])
-            copies["gaps"] = [gap for gap in copies["gaps"] if not is_from_delay(gap, asynchronous_peers)]
+            copies = leave_out_delays(read_copies(unit, check["peers"]), asynchronous_peers)
             findings += refuse_gaps(f"instance {name}", copies, check["ignored"])
             if copies["is_partial"]:
                 faults = [fault for fault in read_log_faults(run, unit) if fault["rule"] == "replication-errors"]
