@@ -389,6 +389,8 @@ releases:
         its own group, after which the other hosts could not read it. The plan refuses.
       - tomcat - the sessions that the role's own requests begin at a Tomcat are ended
         at once.
+      - tomcat - with asynchronous copies, a rolling change could fail for attributes
+        that a copy lacked. A Tomcat now sends them again before it stops.
       - tomcat - with encrypted sessions, an upgrade from a Tomcat before 10.1.56
         to a later one needs your consent, because the two cannot read each other's
         messages. Verify names such a mix as ``encryption-versions-differ``.

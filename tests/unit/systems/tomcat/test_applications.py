@@ -24,6 +24,7 @@ from module_utils.systems.tomcat.read.ajp import Response
 from module_utils.systems.tomcat.system import TOMCAT
 from pipeline_run import consent, decide
 from tomcat_cluster import UNCHANGED, get_instance, list_warnings, render_cluster
+from tomcat_model import collect_turns
 from tomcat_nodes import KEY, Nodes, write_archive
 
 APP1_LACKS = {"app1": "lacks shop 19 192.0.2.12 4000"}
@@ -121,7 +122,7 @@ def test_after_a_cut_verify_fails_and_a_drill_spares_the_only_copy(tmp_path: Pat
         (8, "broken shop 3 a.Cart", True),
     ],
 )
-def test_what_asynchronous_copies_lose_is_a_warning_but_a_stop_needs_consent(
+def test_what_asynchronous_copies_lose_is_a_warning_and_a_stop_waits_for_it(
     tmp_path: Path, options: int, report: str, fails: bool
 ) -> None:
     nodes = Nodes(tmp_path, send_options=options)
@@ -130,8 +131,12 @@ def test_what_asynchronous_copies_lose_is_a_warning_but_a_stop_needs_consent(
     assert bool(verdict.errors) == fails
     assert "not-copied" in str([*verdict.errors, *verdict.warnings])
     assert fails or "tomcat_send_options" in describe_drill(nodes).sole_copies["app2"]
-    with pytest.raises(ValidationError, match="not-copied" if fails else "tomcat_send_options"):
-        plan_restart(nodes, "app2", consent())
+    if fails:
+        with pytest.raises(ValidationError, match="not-copied"):
+            plan_restart(nodes, "app2", consent())
+    else:
+        wait = collect_turns(plan_restart(nodes, "app2", consent()), "wait_members")[0]["app1"]
+        assert "app2/main" not in wait["copy_check"]["ignored"]
 
 
 def test_a_masked_tomcat_is_judged_like_a_stopped_one(tmp_path: Path) -> None:
