@@ -388,7 +388,7 @@ releases:
       - tomcat - a new host no longer gives a shared ``tomcat_application_dir`` to
         its own group, after which the other hosts could not read it. The plan refuses.
       - tomcat - the sessions that the role's own requests begin at a Tomcat are ended
-        at once.
+        at once. With asynchronous copies, they time out after one second.
       - tomcat - with asynchronous copies, a rolling change could fail for attributes
         that a copy lacked. A Tomcat now sends them again before it stops.
       - tomcat - with encrypted sessions, an upgrade from a Tomcat before 10.1.56

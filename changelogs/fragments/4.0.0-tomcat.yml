@@ -32,5 +32,5 @@ bugfixes:
   - >-
     tomcat - with encrypted sessions, an upgrade from a Tomcat before 10.1.56 to a later one needs your consent, because the two cannot read each other's
     messages. Verify names such a mix as ``encryption-versions-differ``.
-  - tomcat - the sessions that the role's own requests begin at a Tomcat are ended at once.
+  - tomcat - the sessions that the role's own requests begin at a Tomcat are ended at once. With asynchronous copies, they time out after one second.
   - tomcat - with asynchronous copies, a rolling change could fail for attributes that a copy lacked. A Tomcat now sends them again before it stops.
