@@ -50,7 +50,8 @@
           playbook: elasticsearch
           with: {node_sysctl: {net.core.somaxconn: 2345}, elasticsearch_config: {indices.recovery.max_byte: 60mb}}
           fails: true
-          prints: unknown setting.*No setting of a machine was changed
+          # The way back would undo the kernel setting, so only the output shows that it was never made.
+          prints: ^(?!.*Configure the node).*TAKEN BACK.*unknown setting.*The former state serves again
         - name: Check that the kernel setting has not changed
           at: "{{ groups.elasticsearch }}"
           shell: grep -vx 2345 /proc/sys/net/core/somaxconn

@@ -4,7 +4,7 @@
 
 # Runs the role `scenario_system` on the hosts of the play, and expects that it fails. The keys of `step`:
 #
-#   refusal       The pattern for the error message.
+#   refusal       The pattern for the error message, whose lines are joined.
 #   on_all_hosts  Every host must report it. By default one is enough: a task with run_once gives its error to only one host.
 #   tasks_from    The entry point of the role. The default is main.
 #   unchanged     The script `scenario_fingerprint` must print the same before and after the run, on each host.
@@ -32,7 +32,7 @@
   rescue:
     - name: Record the error message
       ansible.builtin.set_fact:
-        refusal_message: "{{ ansible_failed_result.msg | default('') }}"
+        refusal_message: "{{ (ansible_failed_result.msg | default('')).split() | join(' ') }}"
 
 - name: Fail unless the error message matches
   ansible.builtin.assert:
