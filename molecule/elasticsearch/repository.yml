@@ -89,7 +89,7 @@
         - {name: Try a wrong password, password: not-this-one, refusal: the password of /etc/elasticsearch/certs/http.p12 is wrong}
         - name: Try the forged repository
           directory: /forged
-          refusal: Cannot use .*forged.*(No good signature from required signer|public key is not available).*has to be signed by the key
+          refusal: (?s)Cannot use .*forged.*(No good signature from required signer|public key is not available).*has to be signed by the key
         - name: Check that nothing is installed, and that apt still works
           at: "{{ groups.elasticsearch }}"
           shell: |

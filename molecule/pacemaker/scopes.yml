@@ -61,7 +61,7 @@
     - name: Try to mount a device that does not exist
       ansible.builtin.include_tasks: ../lab/tasks/expect_refusal.yml
       vars:
-        step: {refusal: "TAKEN BACK.*start of nothing failed.*The former state serves again"}
+        step: {refusal: "(?s)TAKEN BACK.*start of nothing failed.*The former state serves again"}
         pacemaker_resources:
           - {name: nothing, filesystem: {device: /dev/scenario, directory: /srv, type: ext4}}
 

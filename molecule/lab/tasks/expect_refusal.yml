@@ -32,7 +32,7 @@
   rescue:
     - name: Record the error message
       ansible.builtin.set_fact:
-        refusal_message: "{{ (ansible_failed_result.msg | default('')).split() | join(' ') }}"
+        refusal_message: "{{ ansible_failed_result.msg | default('') }}"
 
 - name: Fail unless the error message matches
   ansible.builtin.assert:
@@ -40,7 +40,7 @@
     fail_msg: "Expected the error '{{ step.refusal }}' on {{ refusal_minimum }} host(s), got {{ refusal_messages }}."
     quiet: true
   vars:
-    refusal_messages: "{{ ansible_play_hosts_all | map('extract', hostvars, 'refusal_message') | list }}"
+    refusal_messages: "{{ ansible_play_hosts_all | map('extract', hostvars, 'refusal_message') | map('split') | map('join', ' ') | list }}"
     refusal_minimum: "{{ ansible_play_hosts_all | length if step.on_all_hosts | default(false) else 1 }}"
   run_once: true
 
