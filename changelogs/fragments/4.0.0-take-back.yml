@@ -15,6 +15,9 @@ breaking_changes:
   - >-
     all systems - a firewall change that admits fewer sources to the port of a running service needs consent. Add
     ``-e ha_accept=shuts-out-clients`` for that run.
+  - >-
+    keepalived - the plan refuses a new ``no_accept`` or ``vrrp_strict`` for a VIP at which a checked service listens. If you mean that, add
+    ``strict-mode`` to ``ha_accept``.
 
 minor_changes:
   - node - a timer on the node undoes a firewall rule for the SSH port, or a kernel setting in ``net.*``, if it cuts Ansible off.

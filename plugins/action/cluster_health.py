@@ -9,6 +9,7 @@ from dataclasses import replace
 from typing import ClassVar
 
 from ..module_utils.catalogue.output import format_findings, format_not_checked
+from ..module_utils.catalogue.rules.machines import UNFINISHED_CHANGE
 from ..module_utils.catalogue.rules.members import MEMBER_DRAINED
 from ..module_utils.pipeline.errors import ValidationError, format_list
 from ..module_utils.pipeline.planning.assessment import list_absent, verify_cluster
@@ -97,7 +98,8 @@ class ActionModule(StepAction):
         }
 
     def _report_errors(self, cluster: AnyCluster, verdict: Verdict) -> HealthResult:
-        problems = format_findings(verdict.errors)
+        # An unfinished change may be the cause of all other errors.
+        problems = format_findings(sorted(verdict.errors, key=lambda finding: finding.rule != UNFINISHED_CHANGE.name))
         tries = 1 + (int(HEALTH.get(self.task_vars)["tries"]) if "cluster_is_repeated" in self.task_vars else 0)
         may_pass = {rule.name for rule in self.system.rules if "runtime" in rule.needs}
         # A node with problems of its own has already had its time to settle.

@@ -8,6 +8,7 @@ It must not run with ``run_once``: a template would then see the variables of th
 from __future__ import annotations
 
 import dataclasses
+import hashlib
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -52,6 +53,8 @@ class ActionModule(StepAction):
             secrets += render.secrets
             checker = NodeChecker(self, secrets)
             result = FilesResult(config=config, secrets=secrets, units=render.units, errors=[])
+            wanted = [host.params, to_builtin(checked["node"]["params"]) if "node" in checked else None, render.texts]
+            result["digest"] = hashlib.sha256(ascii(wanted).encode()).hexdigest()
             if "node" in checked:
                 result["node"] = prerequisites.render_node(self, checker)
         except ValidationError as error:

@@ -15,6 +15,11 @@ from ..plugin_utils.steps.step import StepAction
 from ..plugin_utils.steps.transaction import collect_secrets
 from ..plugin_utils.variables.resolve import to_builtin
 
+_OUTCOMES = {
+    "kept": "The change is kept, although it does harm.",
+    "back": "The unfinished change of an earlier run was taken back.",
+}
+
 
 class ActionModule(StepAction):
     _requires_connection = False
@@ -24,17 +29,18 @@ class ActionModule(StepAction):
         failure: Failure = to_builtin(PLAN.get(self.task_vars)["failure"])
         for result in UNDONE.collect(self.task_vars, self.hosts).values():
             failure["stays"] += to_builtin(result.get("stays", []))
+        # any_errors_fatal ends the play for a host, also after a rescue.
+        may_go_on = set(self.hosts) <= set(self.task_vars["ansible_play_batch"])
+        failure["goes_on"] = failure["goes_on"] and may_go_on
         if failure["decision"] in ("unharmed", "unchanged"):
             message = str(self.task_vars["__cluster_first_reason"]) or f"STOPPED: {format_cause(failure)}"
         else:
             message = format_report(failure, self._describe_ending(), _format_command())
         message = mask_secrets(message, collect_secrets(self))
         is_kept = failure["decision"] == "kept" and failure["is_harm"] and not self.is_own_playbook
-        # any_errors_fatal ends the play for a host, also after a rescue.
-        may_go_on = set(self.hosts) <= set(self.task_vars["ansible_play_batch"])
-        if may_go_on and (is_kept or "cluster_resumes" in self.task_vars):
+        if failure["goes_on"] or (is_kept and may_go_on):
             print_warning(message)
-            return {"error": "", "checks": False, "outcome": "The change is kept, although it does harm."}
+            return {"error": "", "checks": False, "outcome": _OUTCOMES.get(failure["decision"], "")}
         if failure["decision"] == "unchanged":
             return {"error": message, "hosts": self.hosts}
         return {"error": message, "hosts": self.hosts, "failed_cluster": self.title}

@@ -84,7 +84,12 @@ class ActionModule(StepAction):
         watch = None
         if "verdict" in judged:
             watch = LastWatch(
-                judged["verdict"], judged["reasons"], judged["step"], judged["hosts"], judged["is_afterthought"]
+                verdict=judged["verdict"],
+                reasons=judged["reasons"],
+                step=judged["step"],
+                hosts=judged["hosts"],
+                is_afterthought=judged["is_afterthought"],
+                has_outage=judged["has_outage"],
             )
         return Evidence(
             notes=self._notes,
@@ -95,6 +100,8 @@ class ActionModule(StepAction):
             errors=self._list_errors(),
             last_harms=health.get("harms", []) if health.get("verdict") == "unhealthy" else None,
             is_undoing=self._plan["transaction"]["is_undoing"],
+            is_resumed="cluster_resumes" in self.task_vars,
+            is_repeated=self._plan["transaction"]["is_repeated"],
             has_lost_lock=bool(find_lost_lock()),
             keeps_failed_change=keeps_failed_change(self),
         )

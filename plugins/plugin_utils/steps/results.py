@@ -164,6 +164,8 @@ class FilesResult(TaskResult, total=False):
 
     config: Any
     secrets: list[str]
+    #: SHA-256 of the variables and the rendered files
+    digest: str
     #: those from a template of the user
     units: Sequence[RenderedFile]
     validation: Any
@@ -185,6 +187,8 @@ class TransactionData(TypedDict):
     scopes: dict[str, Scope]
     #: whether an earlier run has begun its way back
     is_undoing: bool
+    #: whether an earlier run has begun it with the variables and files of this run
+    is_repeated: bool
 
 
 class PlanResult(TaskResult, total=False):

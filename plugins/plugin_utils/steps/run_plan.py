@@ -24,7 +24,7 @@ from ..variables.resolve import to_builtin
 from .footprints import is_recorded, list_footprints
 from .health_command import plan_health_command
 from .history import History
-from .results import HOST, FilesResult, PlanResult, hand_over_steps
+from .results import HOST, PLAN, FilesResult, PlanResult, hand_over_steps
 from .settings import Settings
 from .step import StepAction
 
@@ -174,4 +174,6 @@ class RunPlan:
         summary = self._action.system.describe_cluster(
             {host: node.state for host, node in self._cluster.rendered.items()}
         )
-        return f"Nothing to do. {qualify_summary(summary, health.accepted)}".strip()
+        earlier = PLAN.get(self._action.task_vars) if "cluster_is_resumed" in self._action.task_vars else PlanResult()
+        headline = f"{earlier['outcome']} Nothing else to do." if earlier.get("outcome") else "Nothing to do."
+        return f"{headline} {qualify_summary(summary, health.accepted)}".strip()

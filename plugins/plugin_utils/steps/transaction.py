@@ -149,7 +149,10 @@ class TransactionPlan:
             "checkpoint": self._name,
             "checkpoint_step": "resume",
             "transaction": TransactionData(
-                change=self._continue_change(self._unfinished), scopes={}, is_undoing=is_undoing
+                change=self._continue_change(self._unfinished),
+                scopes={},
+                is_undoing=is_undoing,
+                is_repeated=plan is not None and notes["digests"] == self._collect_digests(),
             ),
             "before": leave_out_ending(notes["before"], notes["ending"]),
         }
@@ -188,12 +191,18 @@ class TransactionPlan:
             "checkpoint": self._name,
             "checkpoint_step": "save",
             "is_watched": True,
-            "transaction": TransactionData(change=change, scopes=to_builtin(scopes), is_undoing=False),
+            "transaction": TransactionData(
+                change=change, scopes=to_builtin(scopes), is_undoing=False, is_repeated=False
+            ),
             **(PlanResult(checks=True) if self._unfinished or self._earlier else {}),
         }
 
     def _describe_scopes(self, cluster: AnyCluster, plan: Plan) -> Optional[Mapping[str, Scope]]:
         return self._action.system.transaction.describe_scopes(cluster, plan)
+
+    def _collect_digests(self) -> dict[str, str]:
+        results = FILES.collect(self._action.task_vars, self._action.hosts)
+        return {host: str(result["digest"]) for host, result in results.items()}
 
     def _continue_change(self, unfinished: Difference) -> Change:
         hosts = list(dict.fromkeys([*unfinished["hosts"], *self._action.hosts]))
@@ -206,7 +215,15 @@ class TransactionPlan:
             change = self._continue_change(self._unfinished)
         else:
             since = time.strftime("%Y-%m-%d %H:%M:%S UTC", time.gmtime())
-            first = Notes(before=before, ending=[], changing=[], seconds=0, patience_s=PATIENCE_S, final_rows=[])
+            first = Notes(
+                before=before,
+                ending=[],
+                changing=[],
+                seconds=0,
+                patience_s=PATIENCE_S,
+                final_rows=[],
+                digests={},
+            )
             change = Change(id=secrets.token_hex(8), hosts=self._action.hosts, since=since, notes=first)
         earlier: Notes = change["notes"]
         watches = list_watches(plan.steps)
@@ -220,6 +237,7 @@ class TransactionPlan:
             seconds=max([earlier["seconds"], *(watch["seconds"] for watch in watches)]),
             patience_s=max([earlier["patience_s"], *(watch["patience_s"] for watch in watches)]),
             final_rows=list(dict.fromkeys([*earlier["final_rows"], *final_rows])),
+            digests=self._collect_digests(),
         )
         return {**change, "notes": notes}
 

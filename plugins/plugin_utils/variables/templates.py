@@ -73,6 +73,8 @@ class Renderer:
         self.secrets = find_secrets(" ".join(role_variables), templar, role_variables)
         #: systemd units and drop-ins from the user's templates, or with the user's commands
         self.units: list[RenderedFile] = []
+        #: path -> text of each file
+        self.texts: dict[str, str] = {}
 
     def __call__(self, template: Template[ComputedT], computed: ComputedT, path: str) -> RenderedFile:
         """Return the file for ``path`` on the node. Raises ValidationError."""
@@ -110,6 +112,7 @@ class Renderer:
         text = add_secret_mark(template.finish(text), self.secrets, template.comment_style)
         content = add_header(text, [format_mark(template.role)], template.comment_style)
         file = RenderedFile(path=path, template=name, text=text, content=content)
+        self.texts[path] = text
         extra = str(self._role_variables.get(f"{template.role}_unit_extra", ""))
         if _IS_UNIT.search(path) and (name != template.name or re.search("Exec|Environment|WorkingDirectory", extra)):
             self.units.append(file)

@@ -21,7 +21,7 @@
     cluster_resumes: true
   when: __cluster_plan.transaction.is_undoing or __cluster_judge.verdict == 'harm'
 
-- name: Stop if the way back has ended the play for a host
+- name: Stop if this run would repeat the outage, or if the play has ended for a host
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
     cluster_error: "{{ __cluster_plan.error }}"

@@ -14,5 +14,5 @@
 
 - name: Fail if the timer has undone the routes and rules
   ansible.builtin.fail:
-    msg: The new settings have cut Ansible off, and the timer of the node has undone them.
+    msg: The new routes or rules of keepalived have cut Ansible off, and the timer of the node has undone them.
   when: not __keepalived_pending.stat.exists

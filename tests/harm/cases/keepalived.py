@@ -37,7 +37,12 @@ HARMFUL = [
         prepare={"keepalived": INSTALL_LACKS_VIP},
         word="web1: reload",
     ),
-    HarmfulChange("holder_drops_requests", {f"{WEB}/options": {"no_accept": True}}, word="a request to"),
+    HarmfulChange(
+        "holder_drops_requests",
+        {f"{WEB}/options": {"no_accept": True}},
+        options=("-e", "ha_accept=strict-mode"),
+        word="a request to",
+    ),
     HarmfulChange(
         "daemon_cannot_start",
         {"keepalived_unit_extra": "[Service]\nExecStartPre=/bin/false"},

@@ -76,15 +76,17 @@ def _answer_checkpoint(arguments: Any) -> object:
         journal.write(f"{host} checkpoint {arguments['step']}\n")
     if arguments["step"] == "save":
         path.write_text(json.dumps([arguments["change"], arguments["scope"]]))
-    if arguments["step"] not in ("compare", "undone", "failed"):
+    if arguments["step"] == "drop":
+        path.unlink(missing_ok=True)
+    if arguments["step"] not in ("compare", "undone", "failed") or not path.exists():
         return {"changed": arguments["step"] == "restore", "difference": None}
     change, scope = json.loads(path.read_bytes())
     changed = list(scope["files"]) if host in _list_changed() else []
     units = {unit: {"is_active": True, "is_enabled": True} for unit in scope.get("units", ())}
     difference = {
         **change, "details": scope["details"], "has_changes": bool(changed), "is_undoing": False, "is_kept": False,
-        "saved": {}, "changed": changed, "foreign": [], "kernel_settings": [], "former_units": units, "units": units,
-        "entries": [], "log": ["a line of the log"],
+        "saved": dict.fromkeys(changed, "former"), "changed": changed, "foreign": [], "kernel_settings": [],
+        "former_units": units, "units": units, "entries": [], "failures": 0, "log": ["a line of the log"],
     }  # fmt: skip
     return {"changed": False, "difference": difference}
 

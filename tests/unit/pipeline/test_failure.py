@@ -47,6 +47,12 @@ def test_a_change_goes_back_unless_it_is_known_that_this_is_not_needed(fields: A
     [
         ({"watch": HARM}, "the step 'n2: reload' did harm.", ["no answer"], True),
         ({"watch": HARM, "hosts": ["n2"]}, "a node was lost during the step 'n2: reload'.", ["no answer"], True),
+        (
+            {"watch": replace(HARM, step="the change of noon"), "is_resumed": True},
+            "the change of noon did harm.",
+            ["no answer"],
+            True,
+        ),
         ({"last_harms": ["no holder"]}, "the last check has found harm.", ["no holder"], True),
         (
             {"watch": replace(HARM, is_afterthought=True)},
@@ -62,3 +68,19 @@ def test_the_failure_names_its_cause_and_shows_the_log_of_the_changed_node(
     failure = describe_failure(replace(FAILED_TASK, **fields))
     assert (failure["headline"], failure["reasons"], failure["is_harm"]) == (headline, reasons, is_harm)
     assert failure["logs"] == {"n2": ["n2 has failed"]}
+
+
+@pytest.mark.parametrize(
+    ("fields", "goes_on"),
+    [
+        ({}, False),
+        ({"is_repeated": False}, True),
+        ({"watch": HARM}, True),
+        ({"watch": None, "is_undoing": True}, True),
+        ({"keeps_failed_change": True}, True),
+    ],
+    ids=["the same outage", "corrected inventory", "no outage", "begun way back", "kept"],
+)
+def test_a_run_goes_on_after_an_unfinished_change_unless_it_would_repeat_the_outage(fields: Any, goes_on: bool) -> None:
+    resumed = replace(FAILED_TASK, watch=replace(HARM, has_outage=True), is_resumed=True, is_repeated=True)
+    assert describe_failure(replace(resumed, **fields))["goes_on"] is goes_on

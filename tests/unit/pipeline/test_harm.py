@@ -192,7 +192,7 @@ def test_a_return_gives_each_changed_file_its_saved_content() -> None:
 
 FAILURE: Any = {
     "decision": "back", "headline": "the step 'n2: reload' did harm.", "reasons": ["on n2: fault"], "stays": [],
-    "logs": {"n2": ["check failed"]}, "left": {}, "lost": [], "is_complete": False, "is_harm": True,
+    "logs": {"n2": ["check failed"]}, "left": {}, "lost": [], "is_complete": False, "is_harm": True, "goes_on": False,
 }  # fmt: skip
 ENDING: Any = {"error": "", "harms": [], "doubts": [], "summary": "n1 holds web.", "differences": {}}
 CHANGED = {"has_changes": True, "is_undoing": False, "changed": ["/a"], "foreign": [], "entries": []}
@@ -204,6 +204,7 @@ CHANGED = {"has_changes": True, "is_undoing": False, "changed": ["/a"], "foreign
         ({}, {}, ["TAKEN BACK: the step 'n2", "    check failed", "serves again. n1 holds web."], "drop drop"),
         ({}, {"harms": ["no answer"]}, ["may not be the cause.\n- no answer."], "drop drop"),
         ({}, {"doubts": ["n1 cannot be read"]}, ["not known whether it serves.\n- n1 cannot"], "drop drop"),
+        ({"goes_on": True}, {}, ["holds web.\nThis run now goes on"], "drop drop"),
         ({"stays": ["n1: /b"]}, {}, ["not taken back:\n- n1: /b."], "drop drop"),
         ({"lost": ["n3"]}, {}, ["n3 may still have the change", "run: COMMAND"], "undone undone"),
         (
@@ -221,7 +222,18 @@ CHANGED = {"has_changes": True, "is_undoing": False, "changed": ["/a"], "foreign
         ({"left": {"n1": "it cannot be read"}}, {}, ["NOT TAKEN BACK", "n1: not known"], "compare undone"),
         ({"decision": "kept"}, {}, ["KEPT", "ha_keep_failed_change is true"], "keep keep"),
     ],
-    ids=["back", "harm stays", "unknown", "foreign file", "lost node", "last member", "failed", "unreadable", "kept"],
+    ids=[
+        "back",
+        "harm stays",
+        "unknown",
+        "resumed",
+        "foreign file",
+        "lost node",
+        "last member",
+        "failed",
+        "unreadable",
+        "kept",
+    ],
 )
 def test_the_last_message_says_what_is_in_force(failure: Any, ending: Any, words: list[str], last_steps: str) -> None:
     failure, ending = {**FAILURE, **failure}, {**ENDING, **ending}

@@ -11,6 +11,7 @@ import pytest
 from ansible.release import __version__
 from stand_in_clusters import Run, build_cluster, run_plays
 
+ROLE = {"name": "steadfast.ha.keepalived"}
 LATER = {"name": "A later role", "ansible.builtin.ping": {}}
 FAILS = {"failed": True, "msg": "the disk is full"}
 #: Before that version, Ansible rescues only the host that has failed, and ends the play for the others.
@@ -29,6 +30,21 @@ def run_change(directory: Path, *arguments: str, **results: Any) -> Run:
 
 def list_checkpoint_steps(run: Run, host: str) -> list[str]:
     return [call.split()[-1] for call in run.journal if call.startswith(f"{host} checkpoint ")]
+
+
+def run_after_unfinished_change(directory: Path, role: Any, *, changing: str = "", **variables: Any) -> Run:
+    """The first run leaves its checkpoints, and its change of c1n2 does harm."""
+    run_change(directory, **{host: {"failing_checkpoint_step": "drop"} for host in ("c1n1", "c1n2")})
+    hosts = build_cluster("keepalived", directory, changing=changing)
+    summary = {"id": "1", "hosts": [], "since": "noon", "has_changes": True, "is_undoing": False, "is_kept": False}
+    for host in hosts.values():
+        host.variables.update(variables)
+        host.results["is_harmed"] = True
+        host.results["keepalived_info"]["machine"]["checkpoints"] = {"keepalived": summary}
+    harm = {"hosts": "c1n2", "gather_facts": False, "tasks": [{"steadfast.ha.node_files": {"files": []}}]}
+    play = {"hosts": "all", "gather_facts": False, "tasks": [{"ansible.builtin.import_role": role}]}
+    run = run_plays(directory, hosts, [harm, play])
+    return run._replace(output=" ".join(run.output.split()))
 
 
 def test_a_right_change_is_saved_first_and_drops_that_last(tmp_path: Path) -> None:
@@ -50,6 +66,25 @@ def test_no_host_goes_back_from_a_change_that_has_passed(tmp_path: Path) -> None
     run = run_change(tmp_path, c1n2={"failing_checkpoint_step": "drop"})
     assert (run.code, list_checkpoint_steps(run, "c1n2")) == (2, ["save"]), run.output
     assert "the file system is read-only" in run.output
+
+
+def test_the_next_run_does_not_repeat_the_outage_that_it_has_just_ended(tmp_path: Path) -> None:
+    run = run_after_unfinished_change(tmp_path, ROLE, changing="c1n2")
+    assert (run.code, list_checkpoint_steps(run, "c1n2")[-2:]) == (2, ["restore", "drop"]), run.output
+    assert "TAKEN BACK: the unfinished change of" in run.output
+    assert "Correct the inventory" in run.output
+
+
+def test_the_next_run_with_a_corrected_inventory_ends_green_and_says_what_it_has_taken_back(tmp_path: Path) -> None:
+    run = run_after_unfinished_change(tmp_path, ROLE, keepalived_router_id="corrected")
+    assert (run.code, "Correct the inventory" in run.output) == (0, False), run.output
+    assert "an earlier run was taken back. Nothing else to do." in run.output
+
+
+def test_verify_names_an_unfinished_change_first(tmp_path: Path) -> None:
+    run = run_after_unfinished_change(tmp_path, {**ROLE, "tasks_from": "verify"})
+    first = "not healthy. - the change of noon is unfinished. If no run is at work, run steadfast.ha.keepalived."
+    assert (run.code, first in run.output, "clients-not-served" in run.output) == (2, True, True), run.output
 
 
 def test_a_kept_change_stays_and_the_play_goes_on(tmp_path: Path) -> None:

@@ -270,7 +270,8 @@ def _check_changes(facts: AnyFacts) -> Iterator[Finding]:
     for name in sorted(() if facts.is_end_of_run else names):
         summaries = {host: own[name] for host, own in checkpoints.items() if name in own and host in facts.hosts}
         if host := find_unfinished(summaries, facts.hosts):
-            yield Finding("", f"the change of {summaries[host]['since']} is unfinished")
+            remedy = f"If no run is at work, run steadfast.ha.{facts.system}. It finishes the change, or takes it back"
+            yield Finding("", f"the change of {summaries[host]['since']} is unfinished", remedy=remedy)
 
 
 UNFINISHED_CHANGE: Rule[Any, Any] = Rule(

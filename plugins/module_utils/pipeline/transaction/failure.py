@@ -28,6 +28,7 @@ class LastWatch:
     hosts: Sequence[str] = ()
     #: whether it is one look after a task has failed
     is_afterthought: bool = False
+    has_outage: bool = False
 
 
 @dataclass(frozen=True)
@@ -47,6 +48,9 @@ class Evidence:
     last_harms: Optional[Sequence[str]] = None
     #: whether an earlier run has begun the way back
     is_undoing: bool = False
+    #: whether the change is that of an earlier run, and whether this run would make the same change
+    is_resumed: bool = False
+    is_repeated: bool = False
     has_lost_lock: bool = False
     keeps_failed_change: bool = False
 
@@ -60,8 +64,11 @@ class Evidence:
 def describe_failure(evidence: Evidence) -> Failure:
     """Return the failure. The plan of the way back adds what it leaves."""
     headline, reasons = _explain_stop(evidence)
+    decision = _decide(evidence)
+    watch = evidence.harmful_watch
+    would_repeat_outage = decision == "back" and evidence.is_repeated and watch is not None and watch.has_outage
     return Failure(
-        decision=_decide(evidence),
+        decision=decision,
         headline=headline,
         reasons=list(dict.fromkeys(reasons)),
         logs=_select_logs(evidence),
@@ -69,14 +76,15 @@ def describe_failure(evidence: Evidence) -> Failure:
         stays=[],
         lost=[host for host in evidence.notes["changing"] if host not in evidence.hosts],
         is_complete=evidence.last_harms is not None,
-        is_harm=bool(evidence.harmful_watch or evidence.last_harms),
+        is_harm=bool(watch or evidence.last_harms),
+        goes_on=evidence.is_resumed and not would_repeat_outage,
     )
 
 
 def _explain_stop(evidence: Evidence) -> tuple[str, Sequence[str]]:
     """Return the headline, and the reasons."""
     if watch := evidence.harmful_watch:
-        step = f"the step '{watch.step}'" if watch.step else "the change"
+        step = f"the step '{watch.step}'" if watch.step and not evidence.is_resumed else watch.step or "the change"
         has_lost_node = not set(evidence.planned_hosts) <= set(evidence.hosts)
         return f"a node was lost during {step}." if has_lost_node else f"{step} did harm.", watch.reasons
     if evidence.last_harms:

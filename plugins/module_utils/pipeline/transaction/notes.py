@@ -27,6 +27,8 @@ class Notes(TypedDict):
     patience_s: int
     #: the rows that cannot be undone
     final_rows: list[str]
+    #: host -> SHA-256 of its variables and rendered files
+    digests: dict[str, str]
 
 
 def get_unfinished(differences: Mapping[str, Difference], hosts: Iterable[str]) -> Optional[Difference]:

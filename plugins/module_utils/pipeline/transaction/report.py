@@ -35,6 +35,8 @@ class Failure(TypedDict):
     is_complete: bool
     #: whether a check has failed, and not a task
     is_harm: bool
+    #: whether the change is that of an earlier run, and this run goes on with its own plan
+    goes_on: bool
 
 
 class Ending(TypedDict):
@@ -81,6 +83,7 @@ def format_report(failure: Failure, ending: Ending, command: str) -> str:
     if failure["decision"] == "kept":
         return (
             f"KEPT: {cause}\nThe change stays in force, because {KEEP_VARIABLE} is true. No further step has run. "
+            "To give the change up, run the former inventory. "
             f"When the cause is repaired, finish the change with: {command}"
         )
     stays = [format_list("This was not taken back:", failure["stays"])] if failure["stays"] else []
@@ -113,6 +116,8 @@ def _describe_return(failure: Failure, ending: Ending, command: str) -> Sequence
         ]
     if ending["harms"]:
         return lines
+    if failure["goes_on"]:
+        return [*lines, "This run now goes on with its own plan."]
     advice = "Correct the inventory, and run this again."
     if failure["is_harm"]:
         advice += f" If a later role of your play completes this change, set {KEEP_VARIABLE} to true."

@@ -8,13 +8,14 @@ from pathlib import Path
 from typing import Any, Optional
 
 import pytest
-from keepalived_group import parse
+from keepalived_group import WEB, Group, parse
 from module_utils.catalogue.rule import apply_rules
 from module_utils.checkup.reserve import judge_members, judge_reserve
 from module_utils.pipeline.planning.assessment import collect_facts
 from module_utils.systems.keepalived.config.routers import read_routers
 from module_utils.systems.keepalived.read import drop_rules
 from module_utils.systems.keepalived.system import KEEPALIVED
+from rule_examples.heartbeat import OFFER
 from rule_examples.keepalived import TEXT, build_group
 
 NGINX = 'tcp LISTEN 0 511 0.0.0.0:80 0.0.0.0:* users:(("nginx",pid=0,fd=5))'
@@ -76,3 +77,23 @@ def test_the_verdict_follows_what_clients_get(
 
 def test_a_datagram_tells_an_open_address_from_one_that_cannot_be_tried() -> None:
     assert (drop_rules.is_dropped("127.0.0.1"), drop_rules.is_dropped("2001:db8::77")) == (False, None)
+
+
+@pytest.mark.parametrize(
+    ("listeners", "drop_rules", "is_refused"),
+    [
+        ({"nginx": []}, {}, True),
+        ({}, {}, False),
+        ({"nginx": []}, {"web": {"services": [], "is_in_force": False}}, False),
+    ],
+    ids=["a service", "a router", "it drops already"],
+)
+def test_a_plan_refuses_to_drop_the_packets_of_a_service(listeners: Any, drop_rules: Any, is_refused: bool) -> None:
+    group = Group(2).start()
+    group.states["n1"].update(offers=[{**OFFER, "name": "web", "listeners": listeners}], drop_rules=drop_rules)
+    group.set_variables(instances=[{**WEB, "options": {"no_accept": True}}])
+    assert group.plan("strict-mode").rows
+    if is_refused:
+        assert "n1, n2: web would drop the packets for nginx" in group.get_error()
+    else:
+        assert group.plan().rows

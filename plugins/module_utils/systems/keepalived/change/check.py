@@ -15,6 +15,7 @@ from ..config.arp_check import list_arp_warnings
 from ..config.routers import Router, get_location, is_same_segment, list_vips
 from ..config.values import NOT_A_FREE_ADDRESS
 from ..rules.instances import ROUTER_ID_SHARED
+from ..rules.strict_mode import STRICT_MODE
 from ..types import KeepalivedCluster, OtherRouter, State
 
 NOT_UNDERSTOOD = Gate(
@@ -50,6 +51,23 @@ def check_understood(cluster: KeepalivedCluster) -> list[Finding]:
         for host, node in cluster.nodes.items()
         for entry in node.validation["unreadable"]
     ]
+
+
+def check_new_drops(cluster: KeepalivedCluster) -> list[Finding]:
+    """Return a finding for each instance that has a service now, and would begin to drop the packets for it."""
+    services = {
+        offer["name"]: ", ".join(offer["listeners"])
+        for state in cluster.states.values()
+        for offer in state["offers"]
+        if offer["listeners"] and offer["name"] not in state["drop_rules"]
+    }
+    findings = [
+        Finding(host, f"{name} would drop the packets for {services[name]}", subject=name, level="high")
+        for host, node in cluster.nodes.items()
+        for name in (router["name"] for router in node.validation["routers"] if router["drops_packets"])
+        if name in services and name not in node.state["drop_rules"]
+    ]
+    return [STRICT_MODE.complete(finding) for finding in findings]
 
 
 def _check_interfaces(cluster: KeepalivedCluster, host: str) -> Iterator[str]:

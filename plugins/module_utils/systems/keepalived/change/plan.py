@@ -26,7 +26,7 @@ from ..config.routers import list_vips
 from ..config.timing import compute_bounds
 from ..rules.runtime import list_ready_nodes, list_replicas
 from ..types import Config, KeepalivedCluster, KeepalivedNode, Params, Validation
-from .check import NOT_UNDERSTOOD, check_understood
+from .check import NOT_UNDERSTOOD, check_new_drops, check_understood
 from .phases import Leftovers, Packages, Phase, ReloadTogether, SupportFiles
 from .timer import add_timers
 from .transaction import compute_patience_s, is_upgrade
@@ -60,6 +60,7 @@ def plan_change(cluster: KeepalivedCluster) -> Plan:
         interruptions = [replace(finding, remedy=f"{finding.remedy}. {_KEEP_VALUES}") for finding in interruptions]
     former_members, findings = _find_former_members(cluster)
     findings += [*check_understood(cluster), *new_addresses, *interruptions, *_check_endings(cluster)]
+    findings += check_new_drops(cluster)
     is_synchronized = any(node.validation["synchronized_changes"] for node in nodes)
     is_new = not any(node.state["pid"] for node in nodes)
     is_all_at_once = is_new or is_synchronized or any(_is_for_all_nodes(finding) for finding in interruptions)
