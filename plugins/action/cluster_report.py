@@ -7,7 +7,7 @@ from __future__ import annotations
 import shlex
 
 from ..module_utils.pipeline.rendered_files import mask_secrets
-from ..module_utils.pipeline.transaction.report import Ending, Failure, format_cause, format_report
+from ..module_utils.pipeline.transaction.report import Ending, Failure, format_cause, format_report, goes_on
 from ..plugin_utils.runtime.ansible_internals import get_command_option
 from ..plugin_utils.runtime.output import print_warning
 from ..plugin_utils.steps.results import DIFFERENCE, JUDGE, PLAN, UNDONE, WATCH, PlanResult
@@ -31,14 +31,17 @@ class ActionModule(StepAction):
             failure["stays"] += to_builtin(result.get("stays", []))
         # any_errors_fatal ends the play for a host, also after a rescue.
         may_go_on = set(self.hosts) <= set(self.task_vars["ansible_play_batch"])
-        failure["goes_on"] = failure["goes_on"] and may_go_on
+        failure["is_resumed"] = failure["is_resumed"] and may_go_on
+        has_own_plan = failure["is_resumed"]
         if failure["decision"] in ("unharmed", "unchanged"):
             message = str(self.task_vars["__cluster_first_reason"]) or f"STOPPED: {format_cause(failure)}"
         else:
-            message = format_report(failure, self._describe_ending(), _format_command())
+            ending = self._describe_ending()
+            message = format_report(failure, ending, _format_command())
+            has_own_plan = goes_on(failure, ending)
         message = mask_secrets(message, collect_secrets(self))
         is_kept = failure["decision"] == "kept" and failure["is_harm"] and not self.is_own_playbook
-        if failure["goes_on"] or (is_kept and may_go_on):
+        if has_own_plan or (is_kept and may_go_on):
             print_warning(message)
             return {"error": "", "checks": False, "outcome": _OUTCOMES.get(failure["decision"], "")}
         if failure["decision"] == "unchanged":

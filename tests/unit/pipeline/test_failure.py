@@ -9,6 +9,7 @@ from typing import Any
 
 import pytest
 from module_utils.pipeline.transaction.failure import Evidence, LastWatch, describe_failure
+from module_utils.pipeline.transaction.report import goes_on
 
 SAME: Any = {"has_changes": False, "kernel_settings": [], "units": {}, "former_units": {}, "log": ["n1 is quiet"]}
 CHANGED: Any = {**SAME, "has_changes": True, "log": ["n2 has failed"]}
@@ -71,16 +72,29 @@ def test_the_failure_names_its_cause_and_shows_the_log_of_the_changed_node(
 
 
 @pytest.mark.parametrize(
-    ("fields", "goes_on"),
+    ("fields", "harms", "expected"),
     [
-        ({}, False),
-        ({"is_repeated": False}, True),
-        ({"watch": HARM}, True),
-        ({"watch": None, "is_undoing": True}, True),
-        ({"keeps_failed_change": True}, True),
+        ({}, [], False),
+        ({}, ["no answer"], True),
+        ({"is_repeated": False}, [], True),
+        ({"watch": HARM}, [], True),
+        ({"watch": None, "is_undoing": True}, [], True),
+        ({"keeps_failed_change": True}, [], True),
+        ({"is_resumed": False, "is_repeated": False}, ["no answer"], False),
     ],
-    ids=["the same outage", "corrected inventory", "no outage", "begun way back", "kept"],
+    ids=[
+        "the same outage",
+        "another cause",
+        "corrected inventory",
+        "no outage",
+        "begun way back",
+        "kept",
+        "own change",
+    ],
 )
-def test_a_run_goes_on_after_an_unfinished_change_unless_it_would_repeat_the_outage(fields: Any, goes_on: bool) -> None:
+def test_a_run_goes_on_after_an_unfinished_change_unless_it_would_repeat_the_outage(
+    fields: Any, harms: list[str], expected: bool
+) -> None:
     resumed = replace(FAILED_TASK, watch=replace(HARM, has_outage=True), is_resumed=True, is_repeated=True)
-    assert describe_failure(replace(resumed, **fields))["goes_on"] is goes_on
+    ending: Any = {"harms": harms}
+    assert goes_on(describe_failure(replace(resumed, **fields)), ending) is expected

@@ -192,7 +192,8 @@ def test_a_return_gives_each_changed_file_its_saved_content() -> None:
 
 FAILURE: Any = {
     "decision": "back", "headline": "the step 'n2: reload' did harm.", "reasons": ["on n2: fault"], "stays": [],
-    "logs": {"n2": ["check failed"]}, "left": {}, "lost": [], "is_complete": False, "is_harm": True, "goes_on": False,
+    "logs": {"n2": ["check failed"]}, "left": {}, "lost": [], "is_complete": False, "is_harm": True,
+    "is_resumed": False, "repeats_outage": False,
 }  # fmt: skip
 ENDING: Any = {"error": "", "harms": [], "doubts": [], "summary": "n1 holds web.", "differences": {}}
 CHANGED = {"has_changes": True, "is_undoing": False, "changed": ["/a"], "foreign": [], "entries": []}
@@ -204,7 +205,7 @@ CHANGED = {"has_changes": True, "is_undoing": False, "changed": ["/a"], "foreign
         ({}, {}, ["TAKEN BACK: the step 'n2", "    check failed", "serves again. n1 holds web."], "drop drop"),
         ({}, {"harms": ["no answer"]}, ["may not be the cause.\n- no answer."], "drop drop"),
         ({}, {"doubts": ["n1 cannot be read"]}, ["not known whether it serves.\n- n1 cannot"], "drop drop"),
-        ({"goes_on": True}, {}, ["holds web.\nThis run now goes on"], "drop drop"),
+        ({"is_resumed": True}, {}, ["holds web.\nThis run now goes on"], "drop drop"),
         ({"stays": ["n1: /b"]}, {}, ["not taken back:\n- n1: /b."], "drop drop"),
         ({"lost": ["n3"]}, {}, ["n3 may still have the change", "run: COMMAND"], "undone undone"),
         (

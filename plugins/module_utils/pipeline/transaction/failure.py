@@ -66,7 +66,6 @@ def describe_failure(evidence: Evidence) -> Failure:
     headline, reasons = _explain_stop(evidence)
     decision = _decide(evidence)
     watch = evidence.harmful_watch
-    would_repeat_outage = decision == "back" and evidence.is_repeated and watch is not None and watch.has_outage
     return Failure(
         decision=decision,
         headline=headline,
@@ -77,7 +76,8 @@ def describe_failure(evidence: Evidence) -> Failure:
         lost=[host for host in evidence.notes["changing"] if host not in evidence.hosts],
         is_complete=evidence.last_harms is not None,
         is_harm=bool(watch or evidence.last_harms),
-        goes_on=evidence.is_resumed and not would_repeat_outage,
+        is_resumed=evidence.is_resumed,
+        repeats_outage=decision == "back" and evidence.is_repeated and watch is not None and watch.has_outage,
     )
 
 

@@ -35,8 +35,10 @@ class Failure(TypedDict):
     is_complete: bool
     #: whether a check has failed, and not a task
     is_harm: bool
-    #: whether the change is that of an earlier run, and this run goes on with its own plan
-    goes_on: bool
+    #: whether the change is that of an earlier run
+    is_resumed: bool
+    #: whether clients were without service, and this run would make the same change again
+    repeats_outage: bool
 
 
 class Ending(TypedDict):
@@ -67,6 +69,11 @@ def choose_last_step(failure: Failure, host: str, error: str) -> str:
     if failure["decision"] == "back" and (failure["left"] or failure["lost"]):
         return "undone"
     return "compare" if failure["lost"] else "drop"
+
+
+def goes_on(failure: Failure, ending: Ending) -> bool:
+    """Return whether the run goes on with its own plan. If the harm stays, that plan may be the repair."""
+    return failure["is_resumed"] and (bool(ending["harms"]) or not failure["repeats_outage"])
 
 
 def format_cause(failure: Failure) -> str:
@@ -116,7 +123,7 @@ def _describe_return(failure: Failure, ending: Ending, command: str) -> Sequence
         ]
     if ending["harms"]:
         return lines
-    if failure["goes_on"]:
+    if goes_on(failure, ending):
         return [*lines, "This run now goes on with its own plan."]
     advice = "Correct the inventory, and run this again."
     if failure["is_harm"]:
