@@ -209,6 +209,9 @@ releases:
       - keepalived - an entry of ``keepalived_scripts[].check`` that keepalived would
         split at a blank is refused, except the first, and an option with its value.
         Write an entry for each argument, or put single quotes into the entry.
+      - keepalived - the plan refuses a new ``no_accept`` or ``vrrp_strict`` for a
+        VIP at which a checked service listens. If you mean that, add ``strict-mode``
+        to ``ha_accept``.
       - keepalived, heartbeat and pacemaker - verify fails with ``service-config-invalid``
         if a running nginx, HAProxy or Apache would not start again with its files.
         It did not test a running nginx, and only warned of the others. Correct the
