@@ -122,6 +122,7 @@ class Group:
                 "priority": router["priority"],
                 "effective_priority": router["priority"],
                 "addresses": routers.list_vips([router]),
+                "drops_packets": router["drops_packets"],
             }
             for router in running_routers
         }

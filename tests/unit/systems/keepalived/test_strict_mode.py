@@ -80,17 +80,15 @@ def test_a_datagram_tells_an_open_address_from_one_that_cannot_be_tried() -> Non
 
 
 @pytest.mark.parametrize(
-    ("listeners", "drop_rules", "is_refused"),
-    [
-        ({"nginx": []}, {}, True),
-        ({}, {}, False),
-        ({"nginx": []}, {"web": {"services": [], "is_in_force": False}}, False),
-    ],
-    ids=["a service", "a router", "it drops already"],
+    ("listeners", "dropping", "is_refused"),
+    [({"nginx": []}, "", True), ({}, "", False), ({"nginx": []}, "n1", False)],
+    ids=["a service", "a router", "the master drops already"],
 )
-def test_a_plan_refuses_to_drop_the_packets_of_a_service(listeners: Any, drop_rules: Any, is_refused: bool) -> None:
+def test_a_plan_refuses_to_drop_the_packets_of_a_service(listeners: Any, dropping: str, is_refused: bool) -> None:
     group = Group(2).start()
-    group.states["n1"].update(offers=[{**OFFER, "name": "web", "listeners": listeners}], drop_rules=drop_rules)
+    group.states["n1"]["offers"] = [{**OFFER, "name": "web", "listeners": listeners}]
+    for host, state in group.states.items():
+        state["instances"]["web"]["drops_packets"] = host == dropping
     group.set_variables(instances=[{**WEB, "options": {"no_accept": True}}])
     assert group.plan("strict-mode").rows
     if is_refused:

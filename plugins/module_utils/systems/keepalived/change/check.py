@@ -59,15 +59,20 @@ def check_new_drops(cluster: KeepalivedCluster) -> list[Finding]:
         offer["name"]: ", ".join(offer["listeners"])
         for state in cluster.states.values()
         for offer in state["offers"]
-        if offer["listeners"] and offer["name"] not in state["drop_rules"]
+        if offer["listeners"] and not _drops_packets(state, offer["name"])
     }
     findings = [
         Finding(host, f"{name} would drop the packets for {services[name]}", subject=name, level="high")
         for host, node in cluster.nodes.items()
         for name in (router["name"] for router in node.validation["routers"] if router["drops_packets"])
-        if name in services and name not in node.state["drop_rules"]
+        if name in services and not _drops_packets(node.state, name)
     ]
     return [STRICT_MODE.complete(finding) for finding in findings]
+
+
+def _drops_packets(state: State, name: str) -> bool:
+    """Ask the daemon's own settings, because a run does not read ``drop_rules``."""
+    return name in state["instances"] and state["instances"][name]["drops_packets"]
 
 
 def _check_interfaces(cluster: KeepalivedCluster, host: str) -> Iterator[str]:
