@@ -5,7 +5,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from functools import partial
+from functools import cached_property, partial
 
 from ..module_utils.checkpoint.types import Difference
 from ..module_utils.node import way_back as settings
@@ -98,6 +98,7 @@ class ActionModule(StepAction):
             differences=differences,
             watch=watch,
             errors=self._list_errors(),
+            failed_hosts=list(self._task_errors),
             last_harms=health.get("harms", []) if health.get("verdict") == "unhealthy" else None,
             is_undoing=self._plan["transaction"]["is_undoing"],
             is_resumed="cluster_resumes" in self.task_vars,
@@ -111,10 +112,17 @@ class ActionModule(StepAction):
         if reason := self.task_vars.get("__cluster_stop_reason"):
             # How far a rolling change has come no longer holds after a way back.
             return [str(reason).removeprefix("STOPPED: ").partition(" -- ")[0]]
-        errors = {host: self.task_vars["hostvars"][host]["__cluster_task_error"] for host in self.hosts}
         lost = [f"{host} no longer answers Ansible" for host in self._plan["hosts"] if host not in self.hosts]
-        failures = group_by_message({host: [error] for host, error in errors.items() if error})
+        failures = group_by_message({host: [error] for host, error in self._task_errors.items()})
         return [*(f"on {failure}" for failure in failures), *lost]
+
+    @cached_property
+    def _task_errors(self) -> dict[str, str]:
+        """Host -> what its failed task says. If the run has stopped itself, all hosts fail, and none is named."""
+        if self.task_vars.get("__cluster_stop_reason"):
+            return {}
+        errors = {host: self.task_vars["hostvars"][host]["__cluster_task_error"] for host in self.hosts}
+        return {host: error for host, error in errors.items() if error}
 
     def _plan_steps(self, differences: Mapping[str, Difference], failure: Failure) -> Sequence[Step]:
         """Return the steps, and add to the failure what they leave."""

@@ -71,6 +71,12 @@ def test_the_failure_names_its_cause_and_shows_the_log_of_the_changed_node(
     assert failure["logs"] == {"n2": ["n2 has failed"]}
 
 
+def test_the_log_is_that_of_the_failed_task_also_if_a_timer_has_undone_its_change() -> None:
+    differences = {"n1": {**SAME, "log": ["n1 was cut off"]}, "n2": CHANGED}
+    failure = describe_failure(replace(FAILED_TASK, differences=differences, failed_hosts=["n1"]))
+    assert failure["logs"] == {"n1": ["n1 was cut off"]}
+
+
 @pytest.mark.parametrize(
     ("fields", "harms", "expected"),
     [

@@ -134,3 +134,8 @@ def qualify_summary(summary: str, accepted: Iterable[Finding]) -> str:
     return (
         f"{summary.replace(_READY, 'running')} Clients may not be served, now or after a failover (accepted: {names})."
     )
+
+
+def describe_effect(names: Sequence[str], verb: str) -> str:
+    """Return 'web moves', or 'web, db move'."""
+    return f"{', '.join(names)} {verb}{'s' if len(names) == 1 else ''}"

@@ -44,6 +44,8 @@ class Evidence:
     watch: Optional[LastWatch] = None
     #: why the run has stopped, or else what the failed tasks say
     errors: Sequence[str] = ()
+    #: the hosts of those tasks
+    failed_hosts: Sequence[str] = ()
     #: the errors of the last check that the cluster did not have before. None unless that check has failed.
     last_harms: Optional[Sequence[str]] = None
     #: whether an earlier run has begun the way back
@@ -113,10 +115,10 @@ def _has_any_change(difference: Difference) -> bool:
 
 
 def _select_logs(evidence: Evidence) -> dict[str, list[str]]:
-    """Prefer the hosts of the harmful step to the other changed ones."""
+    """Prefer the hosts of the harmful step, or of the failed task, to the other changed ones."""
     differences = evidence.differences
     watch = evidence.harmful_watch
-    hosts = [host for host in (watch.hosts if watch else ()) if host in differences]
+    hosts = [host for host in (watch.hosts if watch else evidence.failed_hosts) if host in differences]
     hosts = hosts or [host for host, difference in differences.items() if difference["has_changes"]]
     logging_hosts = [host for host in hosts if differences[host]["log"]]
     return {host: differences[host]["log"] for host in logging_hosts[:_LOGS]}

@@ -11,7 +11,7 @@ from typing import Any, Optional, TypedDict, cast
 from ...checkpoint.types import Difference, Restore
 from ..plan import Step, Turn
 from ..planning.vip_steps import plan_load
-from ..planning.vips import Held
+from ..planning.vips import Held, describe_effect
 from ..types import Action
 from .interface import Situation, WayBack, plan_watch
 from .way_back import build_restore, plan_restore
@@ -98,7 +98,7 @@ def plan_way_back(
         takes_turn = not situation.has_outage or (node.stops and bool(held[node.host]))
         turn = list(_plan_node(situation, node, Turn(node.host) if takes_turn else None))
         if node.stops and held[node.host]:
-            turn[0] = replace(turn[0], clients=f"{', '.join(held[node.host])} moves")
+            turn[0] = replace(turn[0], clients=describe_effect(held[node.host], "move"))
         # A holder stops only when a standby is ready. Without a service, there is no time for that.
         is_needed = any(other.stops and held[other.host] for other in loading) and not held[node.host]
         if is_needed and node.was_running and not situation.has_outage:

@@ -228,7 +228,7 @@ class ServingGroup(Group):
         except ValidationError as error:
             return f"refused: {error}"
         # Whatever the variable: consent is needed if, and only if, the plan ends an address or a virtual server.
-        ending = r"(^(web|192[\d.]+)(, .*)?|virtual_server .*) ends(;|$)"
+        ending = r"(^(web|192[\d.]+)(, .*)?|virtual_server .*) ends?(;|$)"
         assert ("service-ends" in self.rules) == any(re.search(ending, step.clients) for step in plan.rows)
         return "; ".join(f"{step.node} {step.action}: {step.clients}" for step in list_changing_rows(plan))
 

@@ -95,6 +95,13 @@ def test_a_restart_of_the_master_shows_what_clients_notice() -> None:
     assert (step.node, step.action, step.clients) == ("n1", "restart", "web moves, up to 0.8 s")
 
 
+def test_a_restart_names_all_instances_that_move() -> None:
+    other = {"name": "other", "virtual_router_id": 52, "addresses": [{"ip": "192.0.2.101"}]}
+    group = Group(instances=[WEB, other]).start()
+    group.restart_reasons["n1"] = ["the settings of its unit have changed"]
+    assert group.plan().rows[-1].clients == "web, other move, up to 0.8 s"
+
+
 def test_an_address_that_ends_is_shown() -> None:
     group = Group().start()
     group.set_variables(instances=[{**WEB, "name": "other", "addresses": [{"ip": "192.0.2.101"}]}])

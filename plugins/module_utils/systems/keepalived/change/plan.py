@@ -446,7 +446,7 @@ def _describe_effect(cluster: KeepalivedCluster, node: KeepalivedNode, is_all_at
         *(address for address in addresses if address not in new_vips),
         *(validation["removed"] if held else []),
     ]
-    effects = [f"{', '.join(lost)} ends"] if lost else []
+    effects = [vips.describe_effect(lost, "end")] if lost else []
     released = held if validation["action"] == "restart" else validation["regrouped"]
     moving = [name for name in held if name in released and name not in ending]
     if moving:
@@ -461,22 +461,24 @@ def _describe_effect(cluster: KeepalivedCluster, node: KeepalivedNode, is_all_at
             (bound["silent_loss"] if is_interrupted else bound["clean_stop"] for bound in bounds), default=0
         )
         duration = f", up to {longest_ms / 1000:.1f} s" if longest_ms else ""
-        effects.append(f"{', '.join(moving)} {'interrupted' if is_interrupted else 'moves'}{duration}")
+        effect = f"{', '.join(moving)} interrupted" if is_interrupted else vips.describe_effect(moving, "move")
+        effects.append(effect + duration)
         if not is_interrupted and (returning := _list_returning_instances(cluster, node, moving)):
-            effects[-1] += f", then {', '.join(returning)} moves back"
+            effects[-1] += f", then {vips.describe_effect(returning, 'move')} back"
     elif preempted := _list_preempted_instances(cluster, node):
-        effects.append(f"{', '.join(preempted)} moves")
+        effects.append(vips.describe_effect(preempted, "move"))
     elif not is_all_at_once and (overtaken := _list_briefly_preempted_instances(cluster, node)):
-        effects.append(f"{', '.join(overtaken)} moves, and may come back")
+        effects.append(f"{vips.describe_effect(overtaken, 'move')}, and may come back")
     elif validation["action"] == "start" and (taken := _list_instances_taken_at_start(cluster, node)):
-        effects.append(f"{', '.join(taken)} moves")
+        effects.append(vips.describe_effect(taken, "move"))
     if checked := [name for name in remaining_instances if name in validation["newly_checked"]]:
         weighted = {check["instance"] for check in validation["weighted_checks"]}
         if overtakable := [name for name in checked if name in weighted and len(cluster.nodes) > 1]:
             effects.append(f"{', '.join(overtakable)} may move and come back, because a check has a weight")
         # A node that is ready has passed the new check in its turn, which comes first.
         has_standby = _list_ready_peers(cluster, node) and not is_all_at_once
-        effects.append(f"{', '.join(checked)} {'moves' if has_standby else 'ends'} if its new check fails")
+        effect = vips.describe_effect(checked, "move" if has_standby else "end")
+        effects.append(f"{effect} if {'its' if len(checked) == 1 else 'their'} new check fails")
     return "; ".join(effects) or "nothing"
 
 
