@@ -3,21 +3,27 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Times the playbooks and commands, on the first example of a system and on an inventory that is ten times as large.
 
-The machines and the connection are those of ``compare_runs.py``. Beside each time stands its floor: a playbook with
-one module call on each node, plus the waits that the run cannot shorten. Needs root, and a quiet machine.
+The machines and the connection are those of ``compare_runs.py``. An adoption needs a cluster that was built by hand,
+and takes that of ``tests/estates``, which has one size. Beside each time stands its floor: a playbook with one module
+call on each node, plus the waits that the run cannot shorten. Needs root, and a quiet machine.
 """
 
 from __future__ import annotations
 
 import argparse
 import json
+import shutil
 import statistics
 import sys
 import time
 from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
 from typing import NamedTuple
 
-from compare_runs import FIRST_WAITS_S, SETTINGS, print_machine, sum_watches_s
+import yaml
+from compare_runs import FIRST_WAITS_S, SETTINGS, print_machine, run_command, sum_watches_s
+from steadfast_estates import Estate
+from steadfast_examples import HERE, ROOT, Example, read_example
 from steadfast_user import UserExample
 
 _CHECK = {"url": "http://127.0.0.1/"}
@@ -72,9 +78,9 @@ class Timing(NamedTuple):
 class Timer:
     """Times the calls on one cluster. Each method raises RuntimeError if the call fails."""
 
-    def __init__(self, example: UserExample) -> None:
+    def __init__(self, example: Example) -> None:
         self._example = example
-        example.write_file("one-call.json", json.dumps(_ONE_CALL))
+        (example.directory / "one-call.json").write_text(json.dumps(_ONE_CALL), encoding="utf-8")
         self._one_call_s = statistics.median(self._run_playbook("one-call.json")[0] for _ in range(3))
 
     def time_playbook(self, name: str, playbook: str, *options: str, waits_s: float = 0) -> Timing:
@@ -89,28 +95,49 @@ class Timer:
     def time_drill(self) -> Timing:
         """The time in which the client has to be watched counts as a wait."""
         timing = self.time_playbook("drill", "drill", "-e", f"drill_confirm=yes ha_system={self._example.system}")
-        runs = json.loads((self._example.directory / "build/drill/report.json").read_bytes())["runs"]
-        watched_us = sum(run["span"]["end_us"] - run["span"]["begin_us"] for run in runs)
-        return timing._replace(floor_s=timing.floor_s + watched_us / 1e6)
+        return timing._replace(floor_s=timing.floor_s + sum_drills_s(self._example.directory / "build/drill"))
 
-    def time_command(self, command: str) -> Timing:
-        """Run a command on the first node."""
-        return Timing(command, self._run_command(command), self._run_command(_START_OF_PYTHON))
+    def time_rehearsal(self, variables: Mapping[str, object]) -> Timing:
+        """Rehearse the page of keepalived with more variables. The twin has machines of its own."""
+        site = self._example.directory / "rehearsal"
+        site.mkdir()
+        shutil.copyfile(ROOT / "examples/rehearsals/keepalived.yml", site / "rehearsal.yml")
+        text = json.dumps({**yaml.safe_load(read_example("keepalived")), **variables})
+        for number, vip in enumerate(_VIPS):
+            text = text.replace(vip, f"192.0.2.{20 + number}/24")
+        group = {"hosts": dict.fromkeys(self._example.nodes), "vars": json.loads(text)}
+        (site / "inventory.yml").write_text(yaml.safe_dump({"keepalived": group}), encoding="utf-8")
+        report = self._example.directory / "rehearsal-report"
+        start = time.monotonic()
+        run_command(site, HERE / "rehearse", "--inventory=inventory.yml", f"--report-dir={report}")
+        return Timing("rehearsal", time.monotonic() - start, self._one_call_s + FIRST_WAITS_S + sum_drills_s(report))
 
     def _run_playbook(self, *arguments: str) -> tuple[float, str]:
         start = time.monotonic()
         output = self._example.check_playbook(*arguments)
         return time.monotonic() - start, output
 
-    def _run_command(self, command: str) -> float:
-        """Return the median of five. The node takes the time, so that the way to it does not count."""
-        script = f"for _ in 1 2 3 4 5; do at=$(date +%s%N); {command} >/dev/null; echo $(($(date +%s%N) - at)); done"
-        return statistics.median(map(int, self._example.shell(self._example.nodes[0], script).split())) / 1e9
+
+def sum_drills_s(directory: Path) -> float:
+    """Return how long the drills of a report had to watch the client."""
+    runs = json.loads((directory / "report.json").read_bytes())["runs"]
+    return float(sum(run["span"]["end_us"] - run["span"]["begin_us"] for run in runs) / 1e6)
 
 
-def time_calls(example: UserExample) -> Iterator[Timing]:
+def time_command(example: UserExample, command: str) -> Timing:
+    """Run a command five times on the first node, which takes the time itself. Raises RuntimeError."""
+
+    def measure_median(words: str) -> float:
+        script = f"for _ in 1 2 3 4 5; do at=$(date +%s%N); {words} >/dev/null; echo $(($(date +%s%N) - at)); done"
+        return statistics.median(map(int, example.shell(example.nodes[0], script).split())) / 1e9
+
+    return Timing(command, measure_median(command), measure_median(_START_OF_PYTHON))
+
+
+def time_calls(example: UserExample, variables: Mapping[str, object]) -> Iterator[Timing]:
     """Yield the calls in the order of a cluster's life. Raises RuntimeError."""
     system = example.system
+    example.add_variables(**variables, **(_REPOSITORY if system == "elasticsearch" else {}))
     timer = Timer(example)
     yield timer.time_playbook("first run", system, waits_s=FIRST_WAITS_S if system == "keepalived" else 0)
     yield timer.time_playbook("nothing to do", system)
@@ -119,9 +146,9 @@ def time_calls(example: UserExample) -> Iterator[Timing]:
     yield timer.time_playbook("one setting", system)
     yield timer.time_verb("verify")
     yield timer.time_playbook("check-up", "checkup", "-e", "checkup_fail_on=never")
-    yield timer.time_command("steadfast-health")
+    yield time_command(example, "steadfast-health")
     if system == "heartbeat":
-        yield timer.time_command("hbctl status")
+        yield time_command(example, "hbctl status")
     first, second = example.nodes[:2]
     yield timer.time_verb("drain", ha_node=first)
     yield timer.time_verb("undrain", ha_node=first)
@@ -134,6 +161,8 @@ def time_calls(example: UserExample) -> Iterator[Timing]:
         yield timer.time_verb("restore", ha_backup="backup", ha_confirm=True)
     yield timer.time_drill()
     yield timer.time_verb("uninstall", ha_confirm=True)
+    if system == "keepalived":
+        yield timer.time_rehearsal(variables)
 
 
 def measure_size(system: str, variables: Mapping[str, object]) -> list[Timing]:
@@ -142,13 +171,22 @@ def measure_size(system: str, variables: Mapping[str, object]) -> list[Timing]:
     timings = []
     try:
         example.boot()
-        example.add_variables(**variables, **(_REPOSITORY if system == "elasticsearch" else {}))
-        for timing in time_calls(example):
+        for timing in time_calls(example, variables):
             print(f"{system}, {timing.name}: {timing.seconds:.2f} s, floor {timing.floor_s:.2f} s", file=sys.stderr)
             timings.append(timing)
     finally:
         example.remove()
     return timings
+
+
+def measure_adoption(system: str) -> Timing:
+    """Adopt a cluster that was built by hand, on new machines. Raises RuntimeError."""
+    estate = Estate(system, "time-calls")
+    try:
+        estate.build()
+        return Timer(estate).time_playbook("adoption", "adopt")
+    finally:
+        estate.remove()
 
 
 def format_row(system: str, sizes: Sequence[Timing]) -> str:
@@ -170,6 +208,7 @@ def main() -> None:
     for system in systems:
         for sizes in zip(measure_size(system, {}), measure_size(system, LARGE[system])):
             print(format_row(system, sizes), flush=True)
+        print(format_row(system, [measure_adoption(system)]), flush=True)
 
 
 if __name__ == "__main__":

@@ -89,7 +89,7 @@ INSTANCE_EFFECTS: dict[str, tuple[Any, str]] = {
 #: variable -> a new value and the plan. A third entry has more variables that the new value needs.
 EFFECTS: dict[str, list[tuple[Any, ...]]] = {
     "instances": [
-        ([], "web.* ends"),
+        ([], "web, .* end;"),
         *(([{**INSTANCE, key: value}], plan) for key, (value, plan) in INSTANCE_EFFECTS.items()),
     ],
     "members": [
@@ -109,7 +109,7 @@ EFFECTS: dict[str, list[tuple[Any, ...]]] = {
         ([{"name": "ports", "members": [f"{VIP} 81"]}], f"n1 reload: virtual_server {VIP} 82 ends$")
     ],
     "virtual_servers": [
-        (SERVERS[1:], f"n1 reload: .*virtual_server {VIP} 80 ends$"),
+        (SERVERS[1:], f"n1 reload: .*virtual_server {VIP} 80 end$"),
         (
             [{**SERVER, "real_servers": SERVER["real_servers"][:1]}, SERVERS[1]],
             "n1 reload: real_server 192.0.2.22 80 ends$",
