@@ -11,11 +11,14 @@ call on each node, plus the waits that the run cannot shorten. Needs root, and a
 from __future__ import annotations
 
 import argparse
+import itertools
 import json
+import re
 import shutil
 import statistics
 import sys
 import time
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
@@ -26,6 +29,8 @@ from steadfast_estates import Estate
 from steadfast_examples import HERE, ROOT, Example, read_example
 from steadfast_user import UserExample
 
+#: where the time of each playbook goes
+PROFILE = ROOT / "build" / "log" / "time-calls-profile.txt"
 _CHECK = {"url": "http://127.0.0.1/"}
 _VIPS = [f"{{{{ lab_networks.service.vips[{number}] }}}}/24" for number in range(10)]
 #: system -> ten times what its first example declares. For more hosts, see ``make many-hosts``.
@@ -113,9 +118,29 @@ class Timer:
         return Timing("rehearsal", time.monotonic() - start, self._one_call_s + FIRST_WAITS_S + sum_drills_s(report))
 
     def _run_playbook(self, *arguments: str) -> tuple[float, str]:
+        """Return the seconds and the output, and add the run to ``PROFILE``."""
         start = time.monotonic()
-        output = self._example.check_playbook(*arguments)
-        return time.monotonic() - start, output
+        with self._example.start_playbook(*arguments) as process:
+            lines = [(time.monotonic() - start, line) for line in process.stdout or ()]
+        seconds = time.monotonic() - start
+        output = "".join(line for _at, line in lines)
+        if process.returncode:
+            raise RuntimeError(f"{arguments[0]} ended with {process.returncode}:\n{output[-6000:]}")
+        with PROFILE.open("a", encoding="utf-8") as profile:
+            profile.write(f"\n{' '.join(arguments)}: {seconds:.1f} s\n{format_profile(lines, seconds)}")
+        return seconds, output
+
+
+def format_profile(lines: Sequence[tuple[float, str]], seconds: float) -> str:
+    """Return the tasks that have taken longest. ``lines``: the output of a run, each line with its time."""
+    starts = [(0.0, "the start of Ansible")]
+    starts += [(at, match[1]) for at, line in lines if (match := re.match(r"TASK \[(?:.*? : )?(.*)\]", line))]
+    durations: dict[str, list[float]] = defaultdict(list)
+    for (at, name), (end, _next) in itertools.pairwise([*starts, (seconds, "")]):
+        durations[name].append(end - at)
+    longest = sorted(durations, key=lambda name: -sum(durations[name]))[:12]
+    rows = [f"{sum(durations[name]):7.1f} s {len(durations[name]):4} x {name}\n" for name in longest]
+    return "".join([*rows, f"{len(starts) - 1} tasks in all\n"])
 
 
 def sum_drills_s(directory: Path) -> float:
@@ -203,6 +228,8 @@ def main() -> None:
     if unknown := set(systems) - set(LARGE):
         parser.error(f"unknown system {', '.join(unknown)}: choose from {', '.join(LARGE)}")
     print_machine()
+    PROFILE.write_text("", encoding="utf-8")
+    print(f"The slowest tasks of each playbook are in {PROFILE.relative_to(ROOT)}.")
     print("\n| system | call | small, s | floor, s | times | large, s | floor, s | times |")
     print("| --- " * 8 + "|", flush=True)
     for system in systems:
