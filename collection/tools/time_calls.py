@@ -70,6 +70,8 @@ _REPOSITORY = {
 }
 #: The floor of a command on a node.
 _START_OF_PYTHON = "python3 -I -c pass"
+#: To know that keepalived does not hang, steadfast-health waits for its next advert.
+_ADVERT_S = 1.0
 
 
 class Timing(NamedTuple):
@@ -149,14 +151,14 @@ def sum_drills_s(directory: Path) -> float:
     return float(sum(run["span"]["end_us"] - run["span"]["begin_us"] for run in runs) / 1e6)
 
 
-def time_command(example: UserExample, command: str) -> Timing:
+def time_command(example: UserExample, command: str, waits_s: float = 0) -> Timing:
     """Run a command five times on the first node, which takes the time itself. Raises RuntimeError."""
 
     def measure_median(words: str) -> float:
         script = f"for _ in 1 2 3 4 5; do at=$(date +%s%N); {words} >/dev/null; echo $(($(date +%s%N) - at)); done"
         return statistics.median(map(int, example.shell(example.nodes[0], script).split())) / 1e9
 
-    return Timing(command, measure_median(command), measure_median(_START_OF_PYTHON))
+    return Timing(command, measure_median(command), measure_median(_START_OF_PYTHON) + waits_s)
 
 
 def time_calls(example: UserExample, variables: Mapping[str, object]) -> Iterator[Timing]:
@@ -171,7 +173,7 @@ def time_calls(example: UserExample, variables: Mapping[str, object]) -> Iterato
     yield timer.time_playbook("one setting", system)
     yield timer.time_verb("verify")
     yield timer.time_playbook("check-up", "checkup", "-e", "checkup_fail_on=never")
-    yield time_command(example, "steadfast-health")
+    yield time_command(example, "steadfast-health", _ADVERT_S if system == "keepalived" else 0)
     if system == "heartbeat":
         yield time_command(example, "hbctl status")
     first, second = example.nodes[:2]
