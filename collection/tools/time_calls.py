@@ -176,6 +176,8 @@ def time_calls(example: UserExample, variables: Mapping[str, object]) -> Iterato
     yield time_command(example, "steadfast-health", _ADVERT_S if system == "keepalived" else 0)
     if system == "heartbeat":
         yield time_command(example, "hbctl status")
+    # Before the move, which gives one machine most masters of Redis.
+    yield timer.time_drill()
     first, second = example.nodes[:2]
     yield timer.time_verb("drain", ha_node=first)
     yield timer.time_verb("undrain", ha_node=first)
@@ -186,7 +188,6 @@ def time_calls(example: UserExample, variables: Mapping[str, object]) -> Iterato
     if system in ("redis_cluster", "elasticsearch"):
         yield timer.time_verb("backup", ha_backup="backup")
         yield timer.time_verb("restore", ha_backup="backup", ha_confirm=True)
-    yield timer.time_drill()
     yield timer.time_verb("uninstall", ha_confirm=True)
     if system == "keepalived":
         yield timer.time_rehearsal(variables)
