@@ -42,6 +42,21 @@ def test_six_new_instances_become_a_cluster_and_stay_one(six: Six) -> None:
     assert (again.plan, again.done) == ([], [])
 
 
+@pytest.mark.parametrize(("has_keys", "waiting"), [(False, 3), (True, 1)])
+def test_replicas_wait_for_their_copies_together_only_in_a_new_cluster(
+    servers: Any, has_keys: bool, waiting: int
+) -> None:
+    desired = servers.declare("abcabc")
+    servers.start(*(instance.address for instance in desired.instances), more=["--repl-diskless-sync-delay", "3600"])
+    if has_keys:
+        masters = servers.declare("abc", replicas=0)
+        servers.operate(masters)
+        servers.route_when_up(masters.instances[0].address, "SET", "key", "value")
+    with pytest.raises(ExecutionError, match="a replica of"):
+        servers.operate(desired, timeout=5)
+    assert sum(bool(member.master) for member in servers.topology(desired).list_running()) == waiting
+
+
 def test_after_a_failover_nothing_is_moved_back_but_by_spread(six: Six) -> None:
     servers, desired = six
     servers.operate(desired)

@@ -58,6 +58,8 @@ class Executor:
     views: list[View] = field(default_factory=list)
     """The latest answers."""
     _addresses: dict[str, str] = field(default_factory=dict)
+    _syncing: list[str] = field(default_factory=list)
+    """The new replicas that have not been waited for."""
 
     def run(self, plan: TopologyPlan, topology: Topology) -> bool:
         """Carry out a plan up to the point where it is planned again. Return False at the limit of slots.
@@ -68,13 +70,19 @@ class Executor:
         self._addresses = {member.id: member.address for member in managed}
         moves = [step for step in plan.steps if isinstance(step, steps.Move)]
         self.progress.total = self.progress.moved + sum(len(step.slots) for step in moves)
-        for step, step_description in zip(plan.steps[: plan.replan_after], plan.descriptions):
+        # A master waits 5 s before each copy. In a new cluster, no copy is a load, so all can wait at the same time.
+        is_new = not any(member.master or member.view.keys for member in managed)
+        due = plan.steps[: plan.replan_after]
+        for step, next_step, step_description in zip(due, [*due[1:], None], plan.descriptions):
             copy = ""
             try:
                 if isinstance(step, steps.BackUp):
                     copy = f" ({self._back_up_keys(step.node, plan.names[step.node], topology)})"
                 elif not self._run_step(step):
                     return False
+                if self._syncing and not (is_new and isinstance(next_step, steps.Replicate)):
+                    self.wait(_check_in_sync(*self._syncing))
+                    self._syncing.clear()
             except (CommandError, OSError, TransferError, ExecutionError) as error:
                 raise ExecutionError(f"cannot {step_description}: {explain_refused_key(error)}") from None
             self.done.append(step_description + copy)
@@ -206,10 +214,10 @@ class Executor:
         self._call(step.node, "CLUSTER", "ADDSLOTS", *sorted(step.slots))
 
     def _attach_replica(self, step: steps.Replicate) -> None:
-        """Make an instance the replica of a master, and wait until it is in sync."""
+        """Make an instance the replica of a master. The caller waits until it is in sync."""
         self.wait(_check_bus, _check_not_needed(step.node), _check_known_as_master(step.node, step.master))
         self._call(step.node, "CLUSTER", "REPLICATE", step.master)
-        self.wait(_check_in_sync(step.node))
+        self._syncing.append(step.node)
 
     def _promote_replica(self, step: steps.Promote) -> None:
         """Request a failover until the replica is the master of its shard."""
