@@ -2,11 +2,15 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Check the lock
-  ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/check_lock.yml"
+- name: Check that this run still has the lock
+  steadfast.ha.cluster_lock:
+  register: __cluster_lock_check
+  run_once: true
 
 - name: Apply the rolling change to the next node
-  when: inventory_hostname in __cluster_plan.turns[__cluster_turn_number].steps
+  when:
+    - inventory_hostname in __cluster_plan.turns[__cluster_turn_number].steps
+    - __cluster_lock_check.error | length == 0
   # The next task stops the hosts of this cluster, and no others.
   any_errors_fatal: false
   vars:
@@ -20,36 +24,13 @@
         __cluster_failure: >-
           at the task '{{ ansible_failed_task.name | default('unknown') }}': {{ ansible_failed_result.msg | default('no message') }}
 
-- name: Answer the roll call of a way back
-  ansible.builtin.set_fact:
-    __cluster_roll_call: "{{ __cluster_roll_call + ['answers'] }}"
-  when: __cluster_roll_call | default([]) | length > 0
-
-- name: Watch what the turn has done
-  ansible.builtin.include_tasks: ../../cluster/tasks/observe.yml
-  when:
-    - __cluster_plan.turns[__cluster_turn_number].is_watched
-    - >-
-      __cluster_plan.turns[__cluster_turn_number].steps
-      | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars, __cluster_roll_call | default([])) | length == 0
-
-# Every host fails. If only one did, and the caller rescued it, the others would go on to the next turn.
-- name: Stop the rolling change  # noqa: jinja[invalid] - the linter has no number for the slices
-  ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
+# One task in place of three. Each costs time on all hosts, also if it is skipped, and most turns need none of them.
+- name: Watch the turn, or stop the rolling change
+  ansible.builtin.include_tasks: ../../cluster/tasks/end_turn.yml
   vars:
-    cluster_error: "STOPPED: the change of {{ __cluster_turn.name }} failed {{ __cluster_failures | join('; ') }} -- {{ __cluster_progress }}"
     __cluster_turn: "{{ __cluster_plan.turns[__cluster_turn_number] }}"
-    __cluster_failures: >-
-      {{ __cluster_turn.steps | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars, __cluster_roll_call | default([]))
-         or [__cluster_judge.msg if __cluster_turn.is_watched else ''] | select | list }}
-    __cluster_names: "{{ __cluster_plan.turns | map(attribute='name') | list }}"
-    __cluster_before: "{{ __cluster_names[:__cluster_turn_number] | reject('eq', __cluster_turn.name) | unique | list }}"
-    __cluster_after: "{{ __cluster_names[__cluster_turn_number:] | reject('eq', __cluster_turn.name) | unique | list }}"
-    __cluster_begun: "{{ __cluster_before | select('in', __cluster_after) | list }}"
-    __cluster_progress: >-
-      Done: {{ __cluster_before | reject('in', __cluster_begun) | join(', ') | default('none', true) }}.
-      {{ 'Begun: ' ~ __cluster_begun | join(', ') ~ '. ' if __cluster_begun else '' -}}
-      Not touched: {{ __cluster_after | reject('in', __cluster_begun) | join(', ') | default('none', true) }}.
-      Fix the cause and run this again.
-      {{ 'To restart one node only, add -e ha_node=NAME.' if __cluster_verb | default('') == 'restart' else 'It goes on where it has stopped.' }}
-  when: __cluster_failures | length > 0
+    __cluster_turn_failures: >-
+      {{ __cluster_turn.steps | steadfast.ha.cluster_failures(ansible_play_hosts, hostvars, __cluster_roll_call | default([])) }}
+  when: >-
+    __cluster_turn.is_watched or __cluster_roll_call | default([]) | length > 0
+    or __cluster_lock_check.error | length > 0 or __cluster_turn_failures | length > 0

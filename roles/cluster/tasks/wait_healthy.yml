@@ -6,6 +6,6 @@
 - name: Wait until this node is healthy
   steadfast.ha.cluster_wait:
     expected: "{{ __cluster_steps.wait.expected }}"
-  # turn.yml stops the run with the reason. A failure here would print it a second time.
+  # end_turn.yml stops the run with the reason. A failure here would print it a second time.
   register: __cluster_turn_result
   when: "'wait' in __cluster_steps"

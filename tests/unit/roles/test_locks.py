@@ -50,10 +50,16 @@ def test_the_lock_ends_with_the_run(tmp_path: Path, ending: str) -> None:
     assert "failed=0" in run_tasks(tmp_path, wait_for("[ ! -e steadfast-lock-web ]"))
 
 
-def test_a_run_stops_when_another_one_has_taken_its_lock(tmp_path: Path) -> None:
+@pytest.mark.parametrize("tasks_from", ["check_lock", "rolling"])
+def test_a_run_stops_when_another_one_has_taken_its_lock(tmp_path: Path, tasks_from: str) -> None:
+    (tmp_path / "turn.json").write_text(json.dumps([{"raw": "touch changed"}]))
+    plan = {"turns": [{"name": "web1", "is_watched": True, "steps": {"web1": {}}}]}
     take_away = {"raw": r"printf 'run 7\nalice on laptop\n' >steadfast-lock-web"}
     wait = {"steadfast.ha.cluster_lock": {}, "register": "check", "until": "check.error != ''", "retries": 30}
-    change = {"include_role": {"name": "steadfast.ha.cluster", "tasks_from": "check_lock"}}
+    change = {
+        "include_role": {"name": "steadfast.ha.cluster", "tasks_from": tasks_from},
+        "vars": {"__cluster_plan": plan, "cluster_turn_file": str(tmp_path / "turn.json")},
+    }
     output = run_tasks(tmp_path, TAKE, take_away, wait, change, {"raw": "touch changed"})
     assert "alice on laptop" in output
     assert not (tmp_path / "changed").exists()

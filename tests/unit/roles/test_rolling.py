@@ -71,6 +71,9 @@ def list_messages(*hosts: str) -> list[str]:
 def test_the_hosts_take_turns_in_the_order_of_the_plan(tmp_path: Path) -> None:
     code, output, messages = run_rolling_change(tmp_path)
     assert (code, messages[:6], len(messages)) == (0, list_messages(*ORDER), 9), output
+    own_tasks = sum(map(len, TASKS.values()))
+    turns = output.partition("Change one node at a time]")[2].rpartition("TASK [debug]")[0]
+    assert turns.count("TASK [") == len(ORDER) * (own_tasks + 3), "each task of a turn costs time on all hosts"
 
 
 def test_a_failure_stops_all_hosts_and_says_how_far_the_change_has_come(tmp_path: Path) -> None:
