@@ -72,6 +72,9 @@ _REPOSITORY = {
 _START_OF_PYTHON = "python3 -I -c pass"
 #: To know that keepalived does not hang, steadfast-health waits for its next advert.
 _ADVERT_S = 1.0
+#: repl-diskless-sync-delay: a master of Redis waits so long before it sends its data to a new or restarted replica
+_SYNC_DELAY_S = 5.0
+_FIRST_WAITS_S = {"keepalived": FIRST_WAITS_S, "redis_cluster": _SYNC_DELAY_S}
 
 
 class Timing(NamedTuple):
@@ -161,12 +164,17 @@ def time_command(example: UserExample, command: str, waits_s: float = 0) -> Timi
     return Timing(command, measure_median(command), measure_median(_START_OF_PYTHON) + waits_s)
 
 
+def count_redis_instances(example: UserExample) -> int:
+    """Return those of all nodes. Raises RuntimeError."""
+    return sum(int(example.shell(node, "pgrep --count --exact redis-server || true")) for node in example.nodes)
+
+
 def time_calls(example: UserExample, variables: Mapping[str, object]) -> Iterator[Timing]:
     """Yield the calls in the order of a cluster's life. Raises RuntimeError."""
     system = example.system
     example.add_variables(**variables, **(_REPOSITORY if system == "elasticsearch" else {}))
     timer = Timer(example)
-    yield timer.time_playbook("first run", system, waits_s=FIRST_WAITS_S if system == "keepalived" else 0)
+    yield timer.time_playbook("first run", system, waits_s=_FIRST_WAITS_S.get(system, 0))
     yield timer.time_playbook("nothing to do", system)
     example.add_variables(**SETTINGS[system])
     yield timer.time_playbook("--check", system, "--check")
@@ -183,7 +191,7 @@ def time_calls(example: UserExample, variables: Mapping[str, object]) -> Iterato
     yield timer.time_verb("undrain", ha_node=first)
     if system != "tomcat":
         yield timer.time_verb("move", ha_node=first if system != "elasticsearch" else second)
-    yield timer.time_verb("restart")
+    yield timer.time_playbook("restart", f"{system}_restart", waits_s=_SYNC_DELAY_S * count_redis_instances(example))
     yield timer.time_verb("rotate", ha_confirm=True)
     if system in ("redis_cluster", "elasticsearch"):
         yield timer.time_verb("backup", ha_backup="backup")
