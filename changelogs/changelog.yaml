@@ -469,6 +469,8 @@ releases:
         needs to fail. The plan prints that time, and marks what cannot be undone.
       - redis_cluster - a backup records the checksums of its snapshots, and a restore
         compares them first.
+      - redis_cluster - a new cluster attaches all replicas at the same time, and
+        no longer waits 5 s for each replica.
       - rehearsal - ``rehearse run PLAYBOOK`` runs any playbook on a kept twin while
         a client watches. ``shell``, ``list`` and ``remove`` manage kept twins.
       - rehearsal - ``shared`` in ``rehearsal.yml`` gives all machines of a twin one
