@@ -95,6 +95,7 @@ def test_the_way_back_ends_no_service_after_a_power_loss(trial: Trial, change: H
         with watch_service(example, "The change, the power loss and the repair", None, loses_node=True):
             run = trial.apply(step, lambda _pid: example.lab.power_off(node))
             run.demand(bool(run.code), "a red run")
+            run.demand("=== Stopped" in run.output, "a last message")
             with watch_service(example, f"Without {node}", None):
                 pass
             if example.lab.power_state(node) == "off":

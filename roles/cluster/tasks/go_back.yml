@@ -81,3 +81,10 @@
 - name: End the roll call
   ansible.builtin.set_fact:
     __cluster_roll_call: []
+
+# The last of them prints the message. A host that was lost after it had answered has not ended its roll call.
+- name: Record which hosts are left
+  ansible.builtin.set_fact:
+    __cluster_left_hosts: >-
+      {{ __cluster_plan.hosts | default([]) | map('extract', hostvars)
+         | rejectattr('__cluster_roll_call') | map(attribute='inventory_hostname') | list }}

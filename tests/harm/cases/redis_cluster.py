@@ -53,6 +53,8 @@ HARMFUL = [
         former={f"{CONFIG}/rename-command": ['CONFIG ""']},
         options=ACCEPT_TWO_REPLICAS,
         word="NOREPLICAS",
+        # It does not have the master of the replica that restarts.
+        loses_power="db2",
     ),
 ]
 RIGHT = [

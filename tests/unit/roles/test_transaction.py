@@ -116,6 +116,14 @@ def test_the_way_back_goes_on_without_a_node_that_is_lost_during_the_watch(tmp_p
     assert "c1n1 no longer answers Ansible" in run.output
 
 
+@pytest.mark.skipif(not RESCUES_ALL, reason="the lost host ends the play")
+def test_the_last_message_is_printed_although_the_last_host_is_lost_on_the_way_back(tmp_path: Path) -> None:
+    lost = {"is_harmed": True, "unreachable_after": "c1n2 checkpoint restore"}
+    run = run_change(tmp_path, c1n1={"is_harmed": True}, c1n2=lost)
+    assert run.code
+    assert "TAKEN BACK" in run.output, run.output
+
+
 @pytest.mark.skipif(not RESCUES_ALL, reason="the next run takes it back")
 def test_a_task_that_fails_on_one_host_outside_of_a_turn_takes_all_back(tmp_path: Path) -> None:
     hosts = build_cluster("keepalived", tmp_path, changing="c1n2")
