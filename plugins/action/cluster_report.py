@@ -26,11 +26,15 @@ class ActionModule(StepAction):
 
     def run_step(self) -> PlanResult:
         """Return a plan that has only its end: an ``error``, or an ``outcome`` if the play goes on."""
-        failure: Failure = to_builtin(PLAN.get(self.task_vars)["failure"])
+        plan = PLAN.get(self.task_vars)
+        failure: Failure = to_builtin(plan["failure"])
+        # A node can also be lost on the way back.
+        changing = to_builtin(plan["transaction"]["change"]["notes"]["changing"])
+        failure["lost"] = [host for host in changing if host not in self.hosts]
         for result in UNDONE.collect(self.task_vars, self.hosts).values():
             failure["stays"] += to_builtin(result.get("stays", []))
         # any_errors_fatal ends the play for a host, also after a rescue.
-        may_go_on = set(self.hosts) <= set(self.task_vars["ansible_play_batch"])
+        may_go_on = set(plan["hosts"]) <= set(self.task_vars["ansible_play_batch"])
         failure["is_resumed"] = failure["is_resumed"] and may_go_on
         has_own_plan = failure["is_resumed"]
         if failure["decision"] in ("unharmed", "unchanged"):

@@ -73,6 +73,11 @@
   register: __cluster_difference
   failed_when: false
 
+# The last host that answers prints the message.
+- name: Answer the last roll call
+  ansible.builtin.set_fact:
+    __cluster_roll_call: "{{ __cluster_roll_call + ['answers'] }}"
+
 - name: Say what has happened
   steadfast.ha.cluster_report:
   register: __cluster_plan
@@ -81,10 +86,3 @@
 - name: End the roll call
   ansible.builtin.set_fact:
     __cluster_roll_call: []
-
-# The last of them prints the message. A host that was lost after it had answered has not ended its roll call.
-- name: Record which hosts are left
-  ansible.builtin.set_fact:
-    __cluster_left_hosts: >-
-      {{ __cluster_plan.hosts | default([]) | map('extract', hostvars)
-         | rejectattr('__cluster_roll_call') | map(attribute='inventory_hostname') | list }}

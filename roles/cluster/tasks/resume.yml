@@ -25,7 +25,7 @@
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
     cluster_error: "{{ __cluster_plan.error }}"
-    cluster_batch: "{{ __cluster_left_hosts }}"
+    cluster_batch: "{{ __cluster_plan.hosts }}"
   when: __cluster_plan.error | length > 0
 
 - name: Read the nodes again, and plan this run

@@ -36,5 +36,5 @@
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
     cluster_error: "{{ __cluster_plan.error }}"
-    cluster_batch: "{{ __cluster_left_hosts }}"
+    cluster_batch: "{{ __cluster_plan.hosts }}"
   when: __cluster_plan.error | length > 0

@@ -121,7 +121,7 @@ def test_the_last_message_is_printed_although_the_last_host_is_lost_on_the_way_b
     lost = {"is_harmed": True, "unreachable_after": "c1n2 checkpoint restore"}
     run = run_change(tmp_path, c1n1={"is_harmed": True}, c1n2=lost)
     assert run.code
-    assert "TAKEN BACK" in run.output, run.output
+    assert "c1n2 may still have the change" in run.output, run.output
 
 
 @pytest.mark.skipif(not RESCUES_ALL, reason="the next run takes it back")
