@@ -26,7 +26,7 @@ CHECKED = {
     ("before", "effect"),
     [
         ({"instances": [{**WEB, "addresses": [{"ip": VIP}, {"ip": "192.0.2.101"}]}]}, "192.0.2.101 ends"),
-        ({"extra": SERVER}, "real_server 192.0.2.50 80, virtual_server 192.0.2.100 80 ends"),
+        ({"extra": SERVER}, "real_server 192.0.2.50 80, virtual_server 192.0.2.100 80 end"),
         (
             {"instances": [{**WEB, "extra": "virtual_routes {\n10.0.0.0/8 via 192.0.2.1\n}"}]},
             "route 10.0.0.0/8 via 192.0.2.1 ends",
