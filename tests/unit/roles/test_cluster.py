@@ -134,7 +134,7 @@ class CollectionCopy:
         node_info = self.root / "plugins/module_utils/info/prerequisites.py"
         # steadfast-health would be installed on this machine.
         text = node_info.read_text().replace("command and read_installed(command)", "None")
-        node_info.write_text(text.replace("**read_state(", f"**{NODE} or read_state("))
+        node_info.write_text(f"{text}def read_state(*arguments):\n    return {NODE}\n")
         self.set_package_errors()
         self.set_state(build_state(system))
         self.append("change/validate.py", VALIDATE)
