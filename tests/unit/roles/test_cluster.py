@@ -263,10 +263,12 @@ def test_a_misspelt_variable_of_the_command_line_is_refused(tmp_path: Path) -> N
 
 def test_a_play_that_would_give_a_wrong_plan_is_refused(tmp_path: Path) -> None:
     copy = CollectionCopy(tmp_path, "keepalived")
-    wrong = {"keepalived_instnces": [], "keepalived_vip": VIP, "keepalived_members": ["n1", "n2"]}
-    output = " ".join(
-        copy.run([{**copy.role("main"), "strategy": "free"}, {**copy.role("main"), "vars": wrong}]).split()
-    )
+    mistakes = [
+        {"strategy": "free"},
+        {"vars": {"keepalived_members": ["n1", "n2"]}},
+        {"vars": {"keepalived_instnces": [], "keepalived_vip": VIP}},
+    ]
+    output = " ".join(copy.run([{**copy.role("main"), **mistake} for mistake in mistakes]).split())
     assert "with the strategy linear" in output
     assert "leaves out n2" in output
     assert "keepalived_instnces has no effect: did you mean keepalived_instances?" in output
