@@ -43,6 +43,7 @@ t0 = time.time_ns()
 if action == "off":
     (here / "holder").write_text("n2")
     (here / f"off-{node}").touch()
+    (here / "fault_ns").write_text(str(t0))
     os.kill(int((here / "pid").read_text()), signal.SIGKILL)
     again = f"sleep 0.5; exec {sys.executable} {here}/service.py {here}"
     subprocess.Popen(["/bin/sh", "-c", again], start_new_session=True, stdin=subprocess.DEVNULL,
@@ -151,7 +152,9 @@ def test_a_drill_over_its_budget_fails_the_play_and_keeps_the_report(project: Pa
     assert report["verdict"] == "fail"
     (crash,) = report["runs"]
     # The outage counts from the very moment that the hook has reported; one kernel, one clock.
-    assert crash["probes"][0]["outages"][0]["begin_us"] >= 0
+    assert crash["fault"]["at_ns"] == int((stage / "fault_ns").read_text())
+    # A request that is on its way at that moment is lost, too. So the outage may begin before it, but ends after it.
+    assert crash["probes"][0]["outages"][0]["end_us"] > 0
     assert crash["fault"]["uncertainty_us"] == 0
     assert sorted(path.suffix for path in (stage / "report").glob("report.*")) == [
         ".html",
