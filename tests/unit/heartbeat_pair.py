@@ -35,7 +35,7 @@ _LISTS = (
 UNCHANGED = {
     **{name: [] for name in _LISTS},
     "action": "none", "former_members": {}, "configuration_hash": "2", "migration": None, "is_new": False,
-    "moving_addresses": {}, "trial_s": 0, "revokes_key": False,
+    "moving_addresses": {}, "trial_s": 0, "revokes_key": False, "changes_interface": False,
 }  # fmt: skip
 
 

@@ -19,7 +19,9 @@
   ansible.builtin.include_tasks: ../../cluster/tasks/fail.yml
   vars:
     cluster_error: "STOPPED: {{ __cluster_lock_check.error or __cluster_turn_error }}"
-    __cluster_turn_error: the change of {{ __cluster_turn.name }} failed {{ __cluster_failures | join('; ') }} -- {{ __cluster_progress }}
+    __cluster_turn_error: >-
+      the change of {{ __cluster_turn.name }} failed{{ ' ' if __cluster_failures | join is match('on |at ') else ': ' -}}
+      {{ __cluster_failures | join('; ') }} -- {{ __cluster_progress }}
     __cluster_failures: "{{ __cluster_turn_failures or [__cluster_judge.msg | default('') if __cluster_turn.is_watched else ''] | select | list }}"
     __cluster_names: "{{ __cluster_plan.turns | map(attribute='name') | list }}"
     __cluster_before: "{{ __cluster_names[:__cluster_turn_number] | reject('eq', __cluster_turn.name) | unique | list }}"

@@ -50,6 +50,14 @@ HARMFUL = [
         prepare=install_unit("[Unit]\\nConflicts=nginx.service\\n[Service]\\nExecStart=/bin/sleep infinity\\n"),
     ),
     HarmfulChange(
+        "wrong_interface_and_a_restart",
+        {
+            f"{GROUP}/addresses/0": {"ip": VIP, "prefix": 24, "device": "eth1"},
+            "heartbeat_unit_extra": "[Service]\nLimitNOFILE=4096",
+        },
+        word="restart",
+    ),
+    HarmfulChange(
         "standby_cannot_take_addresses",
         {"heartbeat_unit_extra": "[Service]\nCapabilityBoundingSet=~CAP_NET_ADMIN"},
     ),

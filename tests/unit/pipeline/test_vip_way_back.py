@@ -20,7 +20,7 @@ RELOAD, RESTART, START = (f"restore files, and {action}" for action in ("reload"
 
 def differ(action: str = "reload", *, before: Any = RUNNING, now: Any = RUNNING, **more: Any) -> Any:
     details = {"service_name": "daemon", "daemon_paths": ["/conf"], "action": action}
-    details |= {key: more.pop(key, False) for key in ("must_agree", "is_upgrade")}
+    details |= {key: more.pop(key, False) for key in ("must_agree", "is_upgrade", "changes_interface")}
     details["revoking_paths"] = more.pop("revoking_paths", [])
     units = {"former_units": {UNIT: before}, "units": {UNIT: now}}
     return {"details": details, "changed": ["/conf"], "kernel_settings": [], "is_undoing": False, **units, **more}
@@ -61,6 +61,13 @@ def test_the_last_node_that_serves_is_not_stopped() -> None:
     assert list_steps(plan(n1=differ(), lost=["n2"])) == [("n1", RELOAD)]
     assert list_steps(plan(n1=differ("restart"), lost=["n2"], ready=["n3"])) == [("n1", RESTART)]
     assert list_steps(plan(n1=differ(), lost=["n2"], has_outage=True, restarting=["n1"])) == [("n1", RESTART)]
+
+
+def test_a_lone_node_cannot_show_that_its_new_interface_serves() -> None:
+    holder = differ("restart", changes_interface=True)
+    assert list_steps(plan(n1=holder, lost=["n2"])) == [("n1", RESTART)]
+    # n2 could not take over, but it has been served as a client.
+    assert list(plan(n1=holder, n2=differ(changed=[])).left) == ["n1"]
 
 
 @pytest.mark.parametrize(("changed_on_n1", "restored"), [(["/conf", "/keys"], ["/conf"]), ([], ["/conf", "/keys"])])

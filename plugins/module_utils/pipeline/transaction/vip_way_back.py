@@ -29,6 +29,8 @@ class Details(TypedDict):
     must_agree: bool
     #: whether the run installs another version of the daemon
     is_upgrade: bool
+    #: whether a VIP gets another interface
+    changes_interface: bool
     #: the files that lose a secret by the run
     revoking_paths: list[str]
 
@@ -42,6 +44,7 @@ def merge_details(earlier: Details, later: Details) -> Details:
         action=max(earlier["action"], later["action"], key=actions.index),
         must_agree=earlier["must_agree"] or later["must_agree"],
         is_upgrade=earlier["is_upgrade"] or later["is_upgrade"],
+        changes_interface=earlier["changes_interface"] or later["changes_interface"],
         revoking_paths=sorted({*earlier["revoking_paths"], *later["revoking_paths"]}),
     )
 
@@ -91,7 +94,7 @@ def plan_way_back(
     left = {}
     standbys = set(ready)
     for node in loading:
-        if node.stops and held[node.host] and not (standbys - {node.host} or situation.has_outage):
+        if node.stops and held[node.host] and not standbys - {node.host} and _is_serving(situation, node):
             left[node.host] = "its daemon would have to stop, and no other node could serve"
             continue
         # During an outage, only a holder that stops takes a turn. All others go back at once, which is faster.
@@ -106,6 +109,12 @@ def plan_way_back(
         steps += turn
         standbys = standbys | {node.host} if node.was_running else standbys - {node.host}
     return WayBack(sorted(steps, key=lambda step: bool(step.turn)), left)
+
+
+def _is_serving(situation: Situation[Any, Any], holder: _Node) -> bool:
+    """A node reaches its own VIP on any interface. So only another node can show that a new interface serves."""
+    is_alone = len(situation.differences) == 1
+    return not situation.has_outage and not (is_alone and holder.details["changes_interface"])
 
 
 def _keep_revocations(situation: Situation[Any, Any]) -> Situation[Any, Any]:

@@ -374,6 +374,8 @@ class Validation(CommonValidation):
     split_brain_risks: list[str]
     #: seconds after the change in which the node looks healthy although it is wrong
     trial_s: int
+    #: whether a VIP gets another interface
+    changes_interface: bool
     #: whether authkeys loses a key
     revokes_key: bool
     #: the addresses of the ucast lines, if the node will send to none of those that it sends to now

@@ -406,6 +406,8 @@ class Change(TypedDict):
     other_reasons: list[str]
     #: the virtual servers, real servers, routes and rules that the new configuration no longer has
     removed: list[str]
+    #: whether a VIP gets another interface
+    changes_interface: bool
     #: whether any route or rule differs
     changes_routes: bool
     #: the instances that get a check which has not run on this node yet

@@ -44,6 +44,19 @@ def test_a_service_may_be_slow_only_if_an_unchanged_notify_script_can_start_it(
     assert decide(write(old), write(new, "priority 90"))["keeps_notify"] == expected
 
 
+@pytest.mark.parametrize(
+    ("new", "expected"),
+    [
+        (write("virtual_ipaddress {", "192.0.2.10/24", "192.0.2.11/24 dev eth1", "}"), False),
+        (write("virtual_ipaddress {", "192.0.2.10/24 dev eth1", "}"), True),
+        (write("virtual_ipaddress {", "192.0.2.10/24", "}").replace("eth0", "eth1"), True),
+        (write("virtual_ipaddress {", "192.0.2.10/24", "}", "use_vmac"), True),
+    ],
+)
+def test_a_vip_that_stays_can_get_another_interface(new: str, expected: bool) -> None:
+    assert decide(write("virtual_ipaddress {", "192.0.2.10/24", "}"), new)["changes_interface"] == expected
+
+
 def track(**commands: str) -> str:
     blocks = [f'vrrp_script {name} {{\nscript "{line}"\ninterval 2\nfall 3\n}}\n' for name, line in commands.items()]
     return "".join(blocks) + write("track_script {", *commands, "}")

@@ -36,6 +36,15 @@ def revokes_key(old: Configuration, new: Configuration) -> bool:
     return not {key.secret for key in old.keyring.keys} <= {key.secret for key in new.keyring.keys}
 
 
+def changes_interface(old: Configuration, new: Configuration) -> bool:
+    """Return whether an address that stays gets another interface."""
+    before, after = (
+        {address.bare_ip(): address.device for group in entry.groups for address in group.addresses()}
+        for entry in (old, new)
+    )
+    return any(before[address] != after[address] for address in before.keys() & after.keys())
+
+
 def compute_trial_s(old: Configuration, new: Configuration) -> int:
     """Return the seconds in which a node looks healthy although a changed check, link, timer or service is wrong."""
     before, after = old.settings, new.settings

@@ -43,6 +43,7 @@ def _describe_scope(node: HeartbeatNode, plan: Plan) -> Scope:
         action=node.validation["action"],
         must_agree=node.validation["action"] != "none" and not plan.is_rolling,
         is_upgrade=False,
+        changes_interface=node.validation["changes_interface"],
         revoking_paths=[f"{config['config_dir']}/authkeys"] if node.validation["revokes_key"] else [],
     )
     return Scope(

@@ -36,6 +36,7 @@ from ..read.state import find_linux_ha_pid
 from ..types import MARK, SECRET_DIRECTIVE, Config, Files, Validation
 from . import scripts, support
 from .changes import (
+    changes_interface,
     compute_trial_s,
     find_ending_services,
     find_moving_addresses,
@@ -167,6 +168,7 @@ def validate_node(run: Run, ask: Ask, config: Config, is_installed: bool) -> Val
         "metrics_reasons": metrics_reasons,
         "stale_metrics": support.find_stale_metrics(config),
         "split_brain_risks": find_split_brain_risks(*changes) if changes else [],
+        "changes_interface": bool(changes and changes_interface(*changes)),
         "revokes_key": bool(changes and revokes_key(*changes)),
         "trial_s": compute_trial_s(*changes) if changes else 0,
         "new_targets": list_new_targets(*changes) if changes else [],

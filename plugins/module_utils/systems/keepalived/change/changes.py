@@ -40,6 +40,7 @@ def decide_change(running: Optional[RunningConfig], new_document: Document) -> C
             split_brain_risks=[],
             synchronized_changes=[],
             removed=[],
+            changes_interface=False,
             changes_routes=bool(_list_routes(new_document)),
             newly_checked=[],
             trial_s=0,
@@ -84,6 +85,7 @@ def decide_change(running: Optional[RunningConfig], new_document: Document) -> C
             *(f"the sync group of {name} gets a new instance" for name in regrouped),
         ],
         "removed": sorted(_list_servers_and_routes(running.document) - _list_servers_and_routes(new_document)),
+        "changes_interface": any(_changes_interface(old, new) for old, new in pairs),
         "changes_routes": _list_routes(running.document) != _list_routes(new_document),
         "newly_checked": [old_name for old_name, _name, _checks in new_checks],
         "trial_s": max([compute_lvs_trial_s(running.document, new_document), *trials]),
@@ -144,6 +146,12 @@ def _list_binding_differences(old: Router, new: Router) -> list[str]:
     before, after = ({"interface": router["interface"], **router["bindings"]} for router in (old, new))
     changed = [keyword for keyword in {**before, **after} if before.get(keyword) != after.get(keyword)]
     return changed + [name for name in list_protocol_differences(old, new) if not name.startswith("mode")]
+
+
+def _changes_interface(old: Router, new: Router) -> bool:
+    """An address can have an interface of its own."""
+    has_moved = any(old["devices"].get(address, device) != device for address, device in new["devices"].items())
+    return has_moved or (old["interface"], old["bindings"]) != (new["interface"], new["bindings"])
 
 
 def _format_changed_keywords(differences: Sequence[tuple[Router, list[str]]]) -> list[str]:

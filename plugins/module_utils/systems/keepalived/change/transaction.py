@@ -45,6 +45,7 @@ def _describe_scope(node: KeepalivedNode, plan: Plan) -> Scope:
         action=node.validation["action"],
         must_agree=node.validation["action"] != "none" and not plan.is_rolling,
         is_upgrade=is_upgrade(node),
+        changes_interface=node.validation["changes_interface"],
         # The password of VRRP is in each advert, and so it is no secret.
         revoking_paths=[],
     )
