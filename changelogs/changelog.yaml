@@ -342,6 +342,10 @@ releases:
         deleted and created again, as version 2.2.7 does not. A run restarts it.
       - keepalived, heartbeat and pacemaker - ``nginx -t`` runs in a private mount
         namespace, and changes no file and no owner. That needs Linux 5.12.
+      - keepalived, heartbeat, pacemaker - the plan refuses a VIP on the interface
+        of another network (``vip-on-wrong-interface``), and verify fails for it.
+        Clients did not learn of a failover. If both networks are on the same switch,
+        add this name to ``ha_accept``.
       - keepalived, heartbeat, pacemaker - the plan refuses a VIP whose prefix takes
         the route to other members away, such as a ``/24`` on ``lo`` (``vip-hides-members``).
         Pacemaker fenced one node after the other for it.

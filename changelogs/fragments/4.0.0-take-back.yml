@@ -28,3 +28,6 @@ bugfixes:
   - >-
     keepalived, heartbeat, pacemaker - the plan refuses a VIP whose prefix takes the route to other members away, such as a ``/24`` on ``lo``
     (``vip-hides-members``). Pacemaker fenced one node after the other for it.
+  - >-
+    keepalived, heartbeat, pacemaker - the plan refuses a VIP on the interface of another network (``vip-on-wrong-interface``), and verify fails
+    for it. Clients did not learn of a failover. If both networks are on the same switch, add this name to ``ha_accept``.

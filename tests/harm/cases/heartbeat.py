@@ -55,6 +55,10 @@ HARMFUL = [
             f"{GROUP}/addresses/0": {"ip": VIP, "prefix": 24, "device": "eth1"},
             "heartbeat_unit_extra": "[Service]\nLimitNOFILE=4096",
         },
+        options=("-e", "ha_accept=vip-on-wrong-interface"),
+        # Otherwise a node answers ARP for the VIP on all interfaces.
+        prepare={"heartbeat": "sysctl -w net.ipv4.conf.all.arp_ignore=1"},
+        clean_up={"heartbeat": "sysctl -w net.ipv4.conf.all.arp_ignore=0"},
         word="restart",
     ),
     HarmfulChange(

@@ -30,7 +30,12 @@ HARMFUL = [
     HarmfulChange(
         "wrong_check", {CHECK: {"url": "http://127.0.0.1:81/", **QUICK}}, word="web2: reload", shows_on_standby=True
     ),
-    HarmfulChange("wrong_interface", {f"{WEB}/interface": "eth1"}, word="restart"),
+    HarmfulChange(
+        "wrong_interface",
+        {f"{WEB}/interface": "eth1"},
+        options=("-e", "ha_accept=vip-on-wrong-interface"),
+        word="restart",
+    ),
     HarmfulChange(
         "check_fails_on_the_holder",
         {f"{WEB}/health_checks/1": {"command": "/usr/local/bin/lacks-vip", "start_period": 0, **QUICK}},

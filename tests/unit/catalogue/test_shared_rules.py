@@ -17,6 +17,7 @@ from module_utils.host.firewall_text import judge_port
 RULES = [*members.RULES, *machines.RULES, *vips.RULES]
 VIP = {"address": "192.0.2.10", "prefix": 24, "scope": "global", "label": ""}
 LOCAL = {**VIP, "address": "192.0.2.12"}
+TWO_NETWORKS = {"interfaces": {"eth0": [LOCAL], "eth1": [{**VIP, "address": "198.51.100.12"}]}}
 NOT_PROMOTED = {"net.ipv4.conf.all.promote_secondaries": "0"}
 #: rule -> what is different on b: in its member, and in its machine
 EXAMPLES: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
@@ -33,6 +34,7 @@ EXAMPLES: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
     "certificate-expires": ({"certificates": ["/c"]}, {"certificates": {"/c": "expired"}}),
     "vips-leave-together": ({"vips": ["198.51.100.1/24", "198.51.100.2/24"]}, {"sysctl": NOT_PROMOTED}),
     "vip-hides-members": ({"vip_interfaces": {"192.0.2.10/25": "eth1"}}, {}),
+    "vip-on-wrong-interface": ({"vip_interfaces": {"192.0.2.10/32": "eth1"}}, TWO_NETWORKS),
     "unfinished-change": (
         {},
         {
@@ -100,6 +102,7 @@ def test_a_rule_fires(name: str) -> None:
         ),  # the node's own address is the primary one
         ({"program": "other", "version": "2"}, {}),
         ({"vip_interfaces": {"192.0.2.10/32": "lo", "192.0.2.10/25": "eth0", "192.0.2.10/24": "eth1"}}, {}),
+        ({"vip_interfaces": {"198.51.100.10/24": "eth1", "203.0.113.10/32": "eth1"}}, TWO_NETWORKS),
         ({}, {"interfaces": {"eth0": [LOCAL], "lo": [VIP]}, "sysctl": {"net.ipv4.conf.all.arp_ignore": "1"}}),
     ],
 )

@@ -127,6 +127,13 @@ def build_other_segment(directory: Path) -> Scene:
     return Scene(group.build_cluster())
 
 
+def build_wrong_interface(directory: Path) -> Scene:
+    group = build_group(directory, TEXT.replace("dev eth0 label eth0:1", "dev eth1"))
+    for number, state in enumerate(group.states.values(), 1):
+        state["interfaces"]["eth1"] = [{"address": f"198.51.100.{number}", "prefix": 24, "scope": "global"}]
+    return Scene(group.build_cluster())
+
+
 def build_real_server(directory: Path) -> Scene:
     scene = on_machine(sysctl={"net.ipv4.conf.all.arp_ignore": "0"})(directory)
     add_address("lo", VIP)(scene.cluster.states["n2"])
@@ -229,6 +236,7 @@ EXAMPLES: dict[str, Example] = {
     "vip-not-on-one-host": on_node(add_address("eth0", VIP)),
     "no-standby": in_instance(state="fault"),
     "vip-hides-members": in_file("/24 dev eth0 label eth0:1", "/24 dev lo"),
+    "vip-on-wrong-interface": build_wrong_interface,
     "real-server-answers-arp": build_real_server,
     "vips-leave-together": on_machine(TWO_VIPS, sysctl={"net.ipv4.conf.all.promote_secondaries": "0"}),
     "service-config-invalid": on_node(break_nginx),

@@ -6,12 +6,14 @@ from __future__ import annotations
 
 import ipaddress
 from collections.abc import Iterator, Sequence
-from typing import Any
+from typing import Any, Union
 
 from ..differences import list_equal
 from ..facts import AnyFacts
 from ..finding import Finding, NotChecked, Outcome
 from ..rule import Rule
+
+_Address = Union[ipaddress.IPv4Interface, ipaddress.IPv6Interface]
 
 
 def _list_vips(facts: AnyFacts) -> list[str]:
@@ -141,16 +143,21 @@ VIPS_LEAVE_TOGETHER: Rule[Any, Any] = Rule(
 )
 
 
-def _check_routes(facts: AnyFacts) -> Iterator[Finding]:
-    """Linux takes the route with the longest prefix. On lo, each IPv4 address of the prefix counts as its own."""
+def _list_fixed_addresses(facts: AnyFacts) -> list[tuple[str, str, _Address]]:
+    """Return host, interface and address, for each address by which other machines can always reach a host."""
     vips = _list_vips(facts)
-    addresses = [
+    return [
         (host, name, ipaddress.ip_interface(f"{entry['address']}/{entry['prefix']}"))
         for host, machine in facts.machines.items()
         for name, entries in machine["interfaces"].items()
         for entry in entries
         if entry["scope"] == "global" and name != "lo" and entry["address"] not in vips
     ]
+
+
+def _check_routes(facts: AnyFacts) -> Iterator[Finding]:
+    """Linux takes the route with the longest prefix. On lo, each IPv4 address of the prefix counts as its own."""
+    addresses = _list_fixed_addresses(facts)
     for member in facts.members:
         for vip, interface in member.vip_interfaces.items():
             network = ipaddress.ip_interface(vip).network
@@ -180,4 +187,40 @@ VIP_HIDES_MEMBERS: Rule[Any, Any] = Rule(
 )
 
 
-RULES: Sequence[Rule[Any, Any]] = (VIP_HOLDERS, NO_STANDBY, REAL_SERVER_ARP, VIPS_LEAVE_TOGETHER, VIP_HIDES_MEMBERS)
+def _check_interfaces(facts: AnyFacts) -> Iterator[Finding]:
+    """A request cannot show this: Linux answers ARP for an IPv4 address on all interfaces.
+
+    An interface without a fixed address may be a second port in the network of the VIP, so it is not judged.
+    """
+    addresses = _list_fixed_addresses(facts)
+    for member in facts.members:
+        own = [(name, address.network) for host, name, address in addresses if host == member.host]
+        for vip, interface in member.vip_interfaces.items():
+            address = ipaddress.ip_interface(vip).ip
+            fitting = [name for name, network in own if address in network]
+            if fitting and interface not in fitting and any(name == interface for name, _network in own):
+                text = f"{address} is set to {interface}, but its network is on {fitting[0]}"
+                yield Finding(member.host, text, subject=vip)
+
+
+VIP_ON_WRONG_INTERFACE: Rule[Any, Any] = Rule(
+    "vip-on-wrong-interface",
+    "high",
+    "failover",
+    needs=["files", "machine"],
+    check=_check_interfaces,
+    title="A VIP is on the interface of another network",
+    consequence="Clients do not learn that it has moved, and go on sending to the former holder",
+    remedy="Put the VIP on the interface of its network",
+    source="arp_ignore in the kernel's ip-sysctl.rst",
+)
+
+
+RULES: Sequence[Rule[Any, Any]] = (
+    VIP_HOLDERS,
+    NO_STANDBY,
+    REAL_SERVER_ARP,
+    VIPS_LEAVE_TOGETHER,
+    VIP_HIDES_MEMBERS,
+    VIP_ON_WRONG_INTERFACE,
+)

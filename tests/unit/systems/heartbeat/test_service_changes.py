@@ -11,6 +11,7 @@ import pytest
 from module_utils.daemon.config.haresources import parse_haresources
 from module_utils.daemon.protocol.labels import make_service_id
 from module_utils.systems.heartbeat.change.changes import (
+    changes_interface,
     find_ending_services,
     find_removed_addresses,
     find_restarted_services,
@@ -74,3 +75,11 @@ def test_one_of_two_services_with_the_same_script_ends() -> None:
     services = [{"name": "db", "id": make_service_id(label)} for label in ("db::a", "db::b")]
     status: Any = {**STATUS, "groups": [{**STATUS["groups"][0], "services": services}]}
     assert find_ending_services(parse("n1 192.0.2.1 db::a"), status) == ["db"]
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [("n1 192.0.2.1/24/eth1", True), ("n1 192.0.2.1/24", True), ("n1 192.0.2.1/25/eth0 192.0.2.2/24/eth1", False)],
+)
+def test_an_address_that_stays_can_get_another_interface(text: str, expected: bool) -> None:
+    assert changes_interface(parse("n1 192.0.2.1/24/eth0"), parse(text)) == expected

@@ -44,6 +44,7 @@ RULES: Sequence[PacemakerRule] = (
     vips.REAL_SERVER_ARP,
     vips.VIPS_LEAVE_TOGETHER,
     vips.VIP_HIDES_MEMBERS,
+    vips.VIP_ON_WRONG_INTERFACE,
     standbys.SERVICE_CONFIG,
     standbys.SERVICE_PORT,
     *members.RULES,
