@@ -4,6 +4,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping, Sequence
 from functools import cached_property, partial
 
@@ -148,7 +149,7 @@ class ActionModule(StepAction):
         # A daemon that keeps the change may need the new ports.
         if not failure["left"]:
             steps += [step for host in saved for step in settings.plan_restoring(host, differences[host], saved[host])]
-        patience_s = _RECHECK_PATIENCE * self._notes["patience_s"]
+        patience_s = _RECHECK_PATIENCE * self._notes["patience_s"] + math.ceil(way_back.wait_s)
         # Where the change stays, nothing will settle.
         settle_s = 1 if failure["left"] or failure["lost"] else 0
         watch = Watch(

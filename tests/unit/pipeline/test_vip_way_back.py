@@ -19,7 +19,7 @@ RELOAD, RESTART, START = (f"restore files, and {action}" for action in ("reload"
 
 
 def differ(action: str = "reload", *, before: Any = RUNNING, now: Any = RUNNING, **more: Any) -> Any:
-    details = {"service_name": "daemon", "daemon_paths": ["/conf"], "action": action}
+    details = {"service_name": "daemon", "daemon_paths": ["/conf"], "action": action, "peer_wait_s": 30}
     details |= {key: more.pop(key, False) for key in ("must_agree", "is_upgrade", "changes_interface")}
     details["revoking_paths"] = more.pop("revoking_paths", [])
     units = {"former_units": {UNIT: before}, "units": {UNIT: now}}
@@ -61,6 +61,13 @@ def test_the_last_node_that_serves_is_not_stopped() -> None:
     assert list_steps(plan(n1=differ(), lost=["n2"])) == [("n1", RELOAD)]
     assert list_steps(plan(n1=differ("restart"), lost=["n2"], ready=["n3"])) == [("n1", RESTART)]
     assert list_steps(plan(n1=differ(), lost=["n2"], has_outage=True, restarting=["n1"])) == [("n1", RESTART)]
+
+
+def test_a_daemon_that_starts_without_its_peer_gets_the_time_that_it_waits_for_it() -> None:
+    crashed = differ("restart", now=STOPPED)
+    assert plan(n2=crashed, lost=["n1"], has_outage=True).wait_s == 30
+    assert plan(n1=differ(changed=[]), n2=crashed).wait_s == 0
+    assert plan(n1=differ("restart"), lost=["n2"]).wait_s == 0
 
 
 def test_a_lone_node_cannot_show_that_its_new_interface_serves() -> None:

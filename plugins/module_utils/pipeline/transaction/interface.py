@@ -45,6 +45,8 @@ class WayBack:
     left: Mapping[str, str] = field(default_factory=dict)
     #: what is never taken back, such as a password that clients may use. Sentences for the last message.
     stays: Sequence[str] = ()
+    #: how much longer than usual the timers of the cluster may let clients wait afterwards, in seconds
+    wait_s: float = 0
 
 
 @dataclass(frozen=True)

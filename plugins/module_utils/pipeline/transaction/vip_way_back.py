@@ -31,6 +31,8 @@ class Details(TypedDict):
     is_upgrade: bool
     #: whether a VIP gets another interface
     changes_interface: bool
+    #: with the former files: the seconds for which a daemon that starts waits for a silent peer, and takes no VIP
+    peer_wait_s: float
     #: the files that lose a secret by the run
     revoking_paths: list[str]
 
@@ -45,6 +47,7 @@ def merge_details(earlier: Details, later: Details) -> Details:
         must_agree=earlier["must_agree"] or later["must_agree"],
         is_upgrade=earlier["is_upgrade"] or later["is_upgrade"],
         changes_interface=earlier["changes_interface"] or later["changes_interface"],
+        peer_wait_s=earlier["peer_wait_s"],
         revoking_paths=sorted({*earlier["revoking_paths"], *later["revoking_paths"]}),
     )
 
@@ -108,7 +111,8 @@ def plan_way_back(
             turn.append(plan_watch(turn[0], expected={}))
         steps += turn
         standbys = standbys | {node.host} if node.was_running else standbys - {node.host}
-    return WayBack(sorted(steps, key=lambda step: bool(step.turn)), left)
+    waits_s = [node.details["peer_wait_s"] for node in loading if situation.lost and node.host not in left]
+    return WayBack(sorted(steps, key=lambda step: bool(step.turn)), left, wait_s=max(waits_s, default=0))
 
 
 def _is_serving(situation: Situation[Any, Any], holder: _Node) -> bool:

@@ -44,6 +44,7 @@ def _describe_scope(node: HeartbeatNode, plan: Plan) -> Scope:
         must_agree=node.validation["action"] != "none" and not plan.is_rolling,
         is_upgrade=False,
         changes_interface=node.validation["changes_interface"],
+        peer_wait_s=files["initdead_ms"] / 1000 if (files := node.state["files"]) else 0,
         revoking_paths=[f"{config['config_dir']}/authkeys"] if node.validation["revokes_key"] else [],
     )
     return Scope(

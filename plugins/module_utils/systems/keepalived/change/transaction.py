@@ -46,6 +46,7 @@ def _describe_scope(node: KeepalivedNode, plan: Plan) -> Scope:
         must_agree=node.validation["action"] != "none" and not plan.is_rolling,
         is_upgrade=is_upgrade(node),
         changes_interface=node.validation["changes_interface"],
+        peer_wait_s=compute_patience_s(node.state, is_handed_over=False),
         # The password of VRRP is in each advert, and so it is no secret.
         revoking_paths=[],
     )
