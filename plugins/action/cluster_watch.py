@@ -70,9 +70,8 @@ class ActionModule(WatchAction):
         while True:
             asked_at = time.time()
             left_s = (self._failing_since or asked_at) + self.limits.patience_s - asked_at
-            answers = ask_endpoints(
-                self, endpoints, min(max(round(left_s), 1), TIMEOUT_S) if self._failing_since else TIMEOUT_S
-            )
+            timeout_s = min(max(round(left_s), 1), TIMEOUT_S) if self._failing_since else TIMEOUT_S
+            answers = ask_endpoints(self, endpoints, timeout_s, as_new_client=True)
             if not any(answer["error"] for answer in answers):
                 self._failing_since = None
                 return answers

@@ -26,6 +26,10 @@ options:
     description: Set by the action. The seconds that a port has to accept, and again to react.
     type: float
     default: 3.0
+  as_new_client:
+    description: Set by a watch. If all ports serve, ask again without their entries in the neighbour cache of the node.
+    type: bool
+    default: false
 """
 
 EXAMPLES = r"""
@@ -42,7 +46,7 @@ answers:
 """
 
 from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
-from ansible_collections.steadfast.ha.plugins.module_utils.host.client import TIMEOUT_S, ask_services
+from ansible_collections.steadfast.ha.plugins.module_utils.host.client import TIMEOUT_S, ask_as_new_client, ask_services
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 
 
@@ -51,9 +55,13 @@ def main() -> None:
     spec = {
         "endpoints": {"type": "list", "elements": "dict", "default": []},
         "timeout": {"type": "float", "default": TIMEOUT_S},
+        "as_new_client": {"type": "bool", "default": False},
     }
     module = NodeModule(argument_spec=spec, supports_check_mode=True)
-    module.exit_json(changed=False, answers=ask_services(module.params["endpoints"], module.params["timeout"]))
+    answers = ask_services(module.params["endpoints"], module.params["timeout"])
+    if module.params["as_new_client"]:
+        answers = ask_as_new_client(module.run_command, answers, module.params["timeout"])
+    module.exit_json(changed=False, answers=answers)
 
 
 if __name__ == "__main__":

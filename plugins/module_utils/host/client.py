@@ -16,6 +16,7 @@ from typing import TypedDict
 from urllib.parse import urlsplit
 
 from . import mysql
+from .process import Run
 
 TIMEOUT_S = 3.0
 #: begins the error of an answer with a status of 500 or more
@@ -58,6 +59,21 @@ def ask_services(endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S) ->
     """Return the answer of each endpoint. Each has ``timeout_s`` seconds to accept, and as many to react."""
     with ThreadPoolExecutor(_PARALLEL_CONNECTIONS) as pool:
         return list(pool.map(lambda endpoint: _ask_endpoint(endpoint, timeout_s), endpoints))
+
+
+def ask_as_new_client(run: Run, answers: Sequence[Answer], timeout_s: float = TIMEOUT_S) -> list[Answer]:
+    """Ask other machines again, without what this node remembers of them. Return the answers, with the new errors.
+
+    A node that knows the hardware address is still served when nobody answers ARP any longer. A new client is not.
+    """
+    if any(answer["error"] for answer in answers):
+        return list(answers)
+    remote = [answer for answer in answers if not answer["is_local"]]
+    for address in dict.fromkeys(answer["address"] for answer in remote):
+        # This leaves the permanent entries.
+        run(["ip", "neighbour", "flush", "to", address])
+    again = iter(ask_services(remote, timeout_s))
+    return [answer if answer["is_local"] else next(again) for answer in answers]
 
 
 def may_be_starting(answer: Answer) -> bool:

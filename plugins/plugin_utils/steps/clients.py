@@ -51,11 +51,14 @@ def ask_services(action: StepAction, read_states: ReadStates) -> list[Answer]:
     return ask_endpoints(action, list_own_endpoints(action, read_states))
 
 
-def ask_endpoints(action: StepAction, endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S) -> list[Answer]:
+def ask_endpoints(
+    action: StepAction, endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S, *, as_new_client: bool = False
+) -> list[Answer]:
     """Return what this host gets there. No module runs for an empty list."""
     if not endpoints:
         return []
-    result = action.run_module("steadfast.ha.cluster_client", {"endpoints": endpoints, "timeout": timeout_s})
+    arguments = {"endpoints": endpoints, "timeout": timeout_s, "as_new_client": as_new_client}
+    result = action.run_module("steadfast.ha.cluster_client", arguments)
     if result.get("failed"):
         raise AnsibleActionFail(f"cannot ask the services as a client: {result.get('msg')}")
     answers: list[Answer] = to_builtin(result["answers"])

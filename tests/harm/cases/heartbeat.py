@@ -61,6 +61,7 @@ HARMFUL = [
         clean_up={"heartbeat": "sysctl -w net.ipv4.conf.all.arp_ignore=0"},
         word="restart",
     ),
+    HarmfulChange("kernel_setting", {"node_sysctl": {"net.ipv4.conf.all.arp_ignore": 8}}),
     HarmfulChange(
         "standby_cannot_take_addresses",
         {"heartbeat_unit_extra": "[Service]\nCapabilityBoundingSet=~CAP_NET_ADMIN"},
