@@ -93,7 +93,7 @@ HARMFUL = [
     HarmfulChange(
         "rule_cuts_a_new_member_off",
         {"web2:keepalived_extra": "static_rules {\nipproto 6 sport 22-22 blackhole\n}", "node_rollback_seconds": 20},
-        prepare={"web2": "systemctl stop keepalived; rm /etc/keepalived/keepalived.conf"},
+        prepare={"web2": "systemctl stop keepalived; rm -f /etc/keepalived/keepalived.conf"},
         stops_member=True,
         uses_ssh=True,
         word="the timer of the node has undone them",
