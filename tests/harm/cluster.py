@@ -79,6 +79,10 @@ class Trial:
         run = self.apply(after, lambda pid: os.killpg(pid, signal.SIGKILL))
         run.demand(run.code == -signal.SIGKILL, f"a task after {after.name!r}, number {after.count}")
 
+    def read_output(self) -> str:
+        """Return what the latest run has printed so far."""
+        return max(self._directory.iterdir()).read_text(encoding="utf-8")
+
     def go_back(self) -> Run:
         """Run with the former inventory."""
         self.example.write_inventory(self.change.former)

@@ -88,12 +88,20 @@ def test_the_way_back_ends_no_service_after_a_power_loss(trial: Trial, change: H
     tasks = list_tasks_of_whole_run(trial)
     first_watch = next((number for number, task in enumerate(tasks) if task.watches), len(tasks))
     step = [task for task in tasks[:first_watch] if task.changed_hosts][-1]
-    others = [node for node in example.groups[example.system] if node not in step.changed_hosts]
-    node = change.loses_power or (others or example.groups[example.system])[-1]
-    print(f"{node} loses its power after {step.name} ({step.count}).")
+    members = example.groups[example.system]
+    node = ""
+
+    def cut_power(_pid: int) -> None:
+        nonlocal node
+        # The standbys go first, and they may be other nodes than in the recorded run.
+        changed = [task.changed_hosts for task in list_tasks(trial.read_output()) if task.changed_hosts][-1]
+        node = change.loses_power or ([host for host in members if host not in changed] or members)[-1]
+        example.lab.power_off(node)
+        print(f"{node} loses its power after {step.name} ({step.count}).")
+
     with trial.hold():
         with watch_service(example, "The change, the power loss and the repair", None, loses_node=True):
-            run = trial.apply(step, lambda _pid: example.lab.power_off(node))
+            run = trial.apply(step, cut_power)
             run.demand(bool(run.code), "a red run")
             run.demand("=== Stopped" in run.output, "a last message")
             with watch_service(example, f"Without {node}", None):

@@ -57,7 +57,7 @@ HARMFUL = [
         shows_on_standby=True,
         loses_power="web2",
     ),
-    HarmfulChange("kernel_setting", {"node_sysctl": {"net.ipv4.conf.all.arp_ignore": 8}}, loses_power="web3"),
+    HarmfulChange("kernel_setting", {"node_sysctl": {"net.ipv4.conf.all.arp_ignore": 8}}),
     HarmfulChange(
         "blocked_port",
         {"pacemaker_links": [{"number": 0, "mcastport": 5410}]},
