@@ -216,6 +216,10 @@ releases:
         if a running nginx, HAProxy or Apache would not start again with its files.
         It did not test a running nginx, and only warned of the others. Correct the
         file that it names.
+      - keepalived, heartbeat, pacemaker - the plan refuses a VIP on the interface
+        of another network (``vip-on-wrong-interface``), and verify fails for it.
+        Clients do not learn of a failover there. Correct the interface. If both interfaces
+        are in the same VLAN, add this name to ``ha_accept``.
       - make - the targets of a clone, such as ``make rehearse``, run on Python 3.15
         and ansible-core 2.22. They download that Python if the machine has none.
         Without access to the internet, install it first. The collection itself still
@@ -342,10 +346,6 @@ releases:
         deleted and created again, as version 2.2.7 does not. A run restarts it.
       - keepalived, heartbeat and pacemaker - ``nginx -t`` runs in a private mount
         namespace, and changes no file and no owner. That needs Linux 5.12.
-      - keepalived, heartbeat, pacemaker - the plan refuses a VIP on the interface
-        of another network (``vip-on-wrong-interface``), and verify fails for it.
-        Clients did not learn of a failover. If both networks are on the same switch,
-        add this name to ``ha_accept``.
       - keepalived, heartbeat, pacemaker - the plan refuses a VIP whose prefix takes
         the route to other members away, such as a ``/24`` on ``lo`` (``vip-hides-members``).
         Pacemaker fenced one node after the other for it.

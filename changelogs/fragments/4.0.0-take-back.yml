@@ -18,6 +18,10 @@ breaking_changes:
   - >-
     keepalived - the plan refuses a new ``no_accept`` or ``vrrp_strict`` for a VIP at which a checked service listens. If you mean that, add
     ``strict-mode`` to ``ha_accept``.
+  - >-
+    keepalived, heartbeat, pacemaker - the plan refuses a VIP on the interface of another network (``vip-on-wrong-interface``), and verify fails
+    for it. Clients do not learn of a failover there. Correct the interface. If both interfaces are in the same VLAN, add this name to
+    ``ha_accept``.
 
 minor_changes:
   - node - a timer on the node undoes a firewall rule for the SSH port, or a kernel setting in ``net.*``, if it cuts Ansible off.
@@ -28,6 +32,3 @@ bugfixes:
   - >-
     keepalived, heartbeat, pacemaker - the plan refuses a VIP whose prefix takes the route to other members away, such as a ``/24`` on ``lo``
     (``vip-hides-members``). Pacemaker fenced one node after the other for it.
-  - >-
-    keepalived, heartbeat, pacemaker - the plan refuses a VIP on the interface of another network (``vip-on-wrong-interface``), and verify fails
-    for it. Clients did not learn of a failover. If both networks are on the same switch, add this name to ``ha_accept``.

@@ -151,7 +151,7 @@ def check_an_outage(site: Site, twin: Twin) -> None:
 
 def check_a_change_that_is_taken_back(site: Site, twin: Twin) -> None:
     twin.edit_instance(interface="eth1")
-    code, report = twin.run("site.yml")
+    code, report = twin.run("site.yml", "-e", "ha_accept=vip-on-wrong-interface")
     assert (code, report["verdict"], report["change"]["is_taken_back"]) == (1, "fail", True)
     assert "the change did harm, and was taken back" in (site.report_directory / "report.md").read_text()
     assert "To accept" not in report["steps"][-1]["detail"]
