@@ -16,7 +16,7 @@ from typing import TypedDict
 from urllib.parse import urlsplit
 
 from . import mysql
-from .process import Run
+from .process import ENV, Run
 
 TIMEOUT_S = 3.0
 #: begins the error of an answer with a status of 500 or more
@@ -70,8 +70,8 @@ def ask_as_new_client(run: Run, answers: Sequence[Answer], timeout_s: float = TI
         return list(answers)
     remote = [answer for answer in answers if not answer["is_local"]]
     for address in dict.fromkeys(answer["address"] for answer in remote):
-        # This leaves the permanent entries.
-        run(["ip", "neighbour", "flush", "to", address])
+        # This leaves the permanent entries. A node without the program is only asked again.
+        run([*ENV, "ip", "neighbour", "flush", "to", address])
     again = iter(ask_services(remote, timeout_s))
     return [answer if answer["is_local"] else next(again) for answer in answers]
 

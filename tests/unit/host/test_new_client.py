@@ -8,6 +8,7 @@ import socket
 from typing import Any
 
 from module_utils.host.client import ask_as_new_client
+from module_utils.host.process import ENV
 
 
 def ask(answers: Any) -> tuple[list[str], list[str]]:
@@ -22,7 +23,7 @@ def test_another_machine_is_forgotten_and_asked_again() -> None:
         served = {"address": "127.0.0.1", "port": closed.getsockname()[1], "error": ""}
         errors, commands = ask([{**served, "is_local": True}, *[{**served, "is_local": False}] * 2])
     assert errors == ["", "connection refused", "connection refused"]
-    assert commands == ["ip neighbour flush to 127.0.0.1"]
+    assert commands == [" ".join([*ENV, "ip neighbour flush to 127.0.0.1"])]
 
 
 def test_the_cache_stays_while_a_request_fails_because_clients_have_the_same() -> None:
