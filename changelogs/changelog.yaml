@@ -219,7 +219,9 @@ releases:
       - keepalived, heartbeat, pacemaker - the plan refuses a VIP on the interface
         of another network (``vip-on-wrong-interface``), and verify fails for it.
         Clients do not learn of a failover there. Correct the interface. If both interfaces
-        are in the same VLAN, add this name to ``ha_accept``.
+        are in the same VLAN, add this name to ``ha_accept``. If the interface has
+        no fixed address, only a run that puts the VIP there is refused, and verify
+        warns.
       - make - the targets of a clone, such as ``make rehearse``, run on Python 3.15
         and ansible-core 2.22. They download that Python if the machine has none.
         Without access to the internet, install it first. The collection itself still

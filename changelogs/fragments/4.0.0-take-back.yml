@@ -21,7 +21,7 @@ breaking_changes:
   - >-
     keepalived, heartbeat, pacemaker - the plan refuses a VIP on the interface of another network (``vip-on-wrong-interface``), and verify fails
     for it. Clients do not learn of a failover there. Correct the interface. If both interfaces are in the same VLAN, add this name to
-    ``ha_accept``.
+    ``ha_accept``. If the interface has no fixed address, only a run that puts the VIP there is refused, and verify warns.
 
 minor_changes:
   - node - a timer on the node undoes a firewall rule for the SSH port, or a kernel setting in ``net.*``, if it cuts Ansible off.

@@ -64,7 +64,7 @@ def ask_services(endpoints: Sequence[Endpoint], timeout_s: float = TIMEOUT_S) ->
 def ask_as_new_client(run: Run, answers: Sequence[Answer], timeout_s: float = TIMEOUT_S) -> list[Answer]:
     """Ask other machines again, without what this node remembers of them. Return the answers, with the new errors.
 
-    A node that knows the hardware address is still served when nobody answers ARP any longer. A new client is not.
+    A node that has the MAC address in its cache is served even if the holder does not answer ARP. A new client is not.
     """
     if any(answer["error"] for answer in answers):
         return list(answers)

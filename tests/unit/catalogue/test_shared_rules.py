@@ -9,10 +9,13 @@ from typing import Any
 
 import pytest
 from checkup_world import build_facts, list_firing
+from module_utils.catalogue.acceptance import Acceptance
 from module_utils.catalogue.facts import Member, Setting
 from module_utils.catalogue.finding import Finding
+from module_utils.catalogue.rule import apply_rules
 from module_utils.catalogue.rules import machines, members, vips
 from module_utils.host.firewall_text import judge_port
+from module_utils.pipeline.planning.policy import judge_health, judge_plan
 
 RULES = [*members.RULES, *machines.RULES, *vips.RULES]
 VIP = {"address": "192.0.2.10", "prefix": 24, "scope": "global", "label": ""}
@@ -108,6 +111,16 @@ def test_a_rule_fires(name: str) -> None:
 )
 def test_no_rule_fires(member: dict[str, Any], machine: Any) -> None:
     assert judge(member, machine) == []
+
+
+@pytest.mark.parametrize(("is_new", "counts"), [(True, (1, 0)), (False, (0, 1))])
+def test_a_plan_refuses_to_put_a_vip_on_an_interface_without_an_address(is_new: bool, counts: tuple[int, int]) -> None:
+    facts: Any = build_facts("x", [Member(host="a", vip_interfaces={"192.0.2.10/24": "eth1"})])
+    facts.machines["a"]["interfaces"]["eth1"] = []
+    planned = apply_rules([vips.VIP_ON_WRONG_INTERFACE], facts)
+    verdict = judge_plan(planned, apply_rules([], facts) if is_new else planned, [], Acceptance())
+    assert (len(verdict.errors), len(verdict.warnings)) == counts
+    assert not judge_health(planned, Acceptance()).errors
 
 
 NFT = "chain input {\ntype filter hook input priority 0; policy drop;\niif lo accept\nct state established accept\n"

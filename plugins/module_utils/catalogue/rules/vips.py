@@ -190,7 +190,8 @@ VIP_HIDES_MEMBERS: Rule[Any, Any] = Rule(
 def _check_interfaces(facts: AnyFacts) -> Iterator[Finding]:
     """A request cannot show this: Linux answers ARP for an IPv4 address on all interfaces.
 
-    An interface without a fixed address may be a second port in the network of the VIP, so it is not judged.
+    An interface without a fixed address may be a second port in the network of the VIP. So it has the level medium:
+    the plan refuses to put a VIP there, but verify only warns.
     """
     addresses = _list_fixed_addresses(facts)
     for member in facts.members:
@@ -198,9 +199,14 @@ def _check_interfaces(facts: AnyFacts) -> Iterator[Finding]:
         for vip, interface in member.vip_interfaces.items():
             address = ipaddress.ip_interface(vip).ip
             fitting = [name for name, network in own if address in network]
-            if fitting and interface not in fitting and any(name == interface for name, _network in own):
-                text = f"{address} is set to {interface}, but its network is on {fitting[0]}"
+            if not fitting or interface in (*fitting, "lo"):
+                continue
+            text = f"{address} is set to {interface}, but its network is on {fitting[0]}"
+            if any(name == interface for name, _network in own):
                 yield Finding(member.host, text, subject=vip)
+            elif interface in facts.machines[member.host]["interfaces"]:
+                text += f", and {interface} has no fixed address"
+                yield Finding(member.host, text, subject=vip, level="medium", refusal="new")
 
 
 VIP_ON_WRONG_INTERFACE: Rule[Any, Any] = Rule(
