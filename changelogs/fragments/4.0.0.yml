@@ -37,6 +37,7 @@ minor_changes:
   - tomcat - the rule ``parameters-dropped`` refuses a new ``maxPostSize`` or ``maxParameterCount`` of 0. Tomcat then drops what users send; -1 means no limit.
   - all roles - each task that changes a node has a row in the plan. So some plans have more rows than before, for the same work.
   - all roles - a run with nothing to do takes no lock, and makes two module calls on each node. All clusters are read, planned and verified together.
+  - elasticsearch - a run starts the keystore tool only if the keystore or a secret has changed since the role wrote them.
   - redis_cluster - a new cluster attaches all replicas at the same time, and no longer waits 5 s for each replica.
   - all roles - a node that has ``steadfast-health`` keeps the compiled code of the modules in ``/run/steadfast-health``, so each call is shorter.
   - all roles - if the change of one cluster does harm, the run changes no later cluster of that system.

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import contextlib
+import itertools
 import socket
 import subprocess
 import tarfile
@@ -20,7 +21,7 @@ from module_utils.checkpoint.types import ANY, Change, Restore, Scope
 from module_utils.host import files, ownership, systemd
 from module_utils.host.accounts import Account
 from module_utils.pipeline.errors import ValidationError
-from module_utils.systems.elasticsearch.change import apply, disk, install, saved, validate
+from module_utils.systems.elasticsearch.change import apply, disk, install, keystore, saved, validate
 from module_utils.systems.elasticsearch.change.restore import restore_node
 from module_utils.systems.elasticsearch.config import certificate
 from module_utils.systems.elasticsearch.config.parser import parse_settings
@@ -36,7 +37,7 @@ TOOLS = {
     "keystore": """file=$ES_PATH_CONF/elasticsearch.keystore; touch "$file"
 case $1 in
 list) sed 's/=.*//' "$file" ;;
-show) sed -n "s/^$2=//p" "$file" ;;
+show) grep -q "^$2=" "$file" && sed -n "s/^$2=//p" "$file" ;;
 remove) sed -i "/^$2=/d" "$file" ;;
 add) sed -i "/^$4=/d" "$file"; printf '%s=%s\\n' "$4" "$(cat)" >>"$file" ;;
 esac""",
@@ -48,6 +49,9 @@ class FakeMachine:
         self.root = root
         self.service = Service(unit_dir=str(root), work_dir=str(root / "work"), runtime_dir=str(root / "run"))
         self.properties = "ActiveState=inactive"
+        #: the commands of the keystore tool, such as "show"
+        self.keystore_calls: list[str] = []
+        self.broken_calls: tuple[str, ...] = ()
 
     def read_node(self) -> LocalNode:
         return LocalNode(self.run, service=self.service)
@@ -59,6 +63,11 @@ class FakeMachine:
         if command[0] in ("systemctl", "sync", "restorecon"):
             output = f"Id={self.service.unit_name}\n{self.properties}\nEnvironment={(self.root / UNIT).read_text()}"
             return 0, output, ""
+        for program, word in itertools.pairwise(command):
+            if program.endswith("/elasticsearch-keystore"):
+                self.keystore_calls.append(word)
+                if word in self.broken_calls:
+                    return 64, "", "unknown command"
         process = subprocess.run(command, input=data or "", cwd=cwd, capture_output=True, text=True, check=False)
         return process.returncode, process.stdout, process.stderr
 
@@ -152,6 +161,23 @@ def test_every_kind_of_change_is_detected_applied_and_taken_back(
     for _try in range(2):
         machine.go_back()
         assert machine.read_active_files() == before
+
+
+def test_the_keystore_tool_starts_only_if_the_file_or_a_secret_has_changed(machine: FakeMachine) -> None:
+    assert machine.keystore_calls == ["add"]
+    machine.apply_change(**BASE_VARIABLES, heap="1g")
+    assert machine.keystore_calls == ["add"]
+    assert keystore.find_changed_secrets(machine.read_node(), {"a": "a horse"}) == ["a"]
+    (machine.root / "etc/elasticsearch" / keystore.FILE).write_text("a=by hand\n")
+    assert keystore.find_changed_secrets(machine.read_node(), {"a": "horse"}) == ["a"]
+    assert machine.keystore_calls == ["add", "show", "show"]
+
+
+def test_a_secret_that_the_tool_has_not_shown_is_compared_again(machine: FakeMachine) -> None:
+    machine.broken_calls = ("show",)
+    machine.apply_change(**{**BASE_VARIABLES, "keystore": {"a": "a horse", "b": "new"}})
+    machine.broken_calls = ()
+    assert keystore.find_changed_secrets(machine.read_node(), {"a": "a horse", "b": "new"}) == ["a"]
 
 
 def test_upgraded_data_is_not_given_to_the_former_version(machine: FakeMachine) -> None:

@@ -36,6 +36,8 @@ from ..rules.node import check_joined
 from ..types import Config
 from . import disk, install, keystore, pkcs12, saved
 
+#: The test node ends after its start. Java's optimizing compiler would only take processor time from the real node.
+_QUICK_START = "-XX:TieredStopAtLevel=1"
 _TEST_HEAP_MIB = 512
 _STOP_TIMEOUT_S = 300
 
@@ -109,10 +111,7 @@ def stage_files(node: LocalNode, config: Config, checkpoint: str) -> None:
         if path != node.service.unit_file:
             _write_file(node.service, staged_dir + path.removeprefix(config["config_dir"]), encode_text(text))
     install.stage_plugins(node, config, home, staging)
-    changed_secrets = {
-        name: config["keystore"][name] for name in keystore.find_changed_secrets(node, config["keystore"])
-    }
-    keystore.write_secrets(node, staging, staged_dir, config["java_home"], changed_secrets)
+    keystore.Keystore(node, node.service.account, staging, staged_dir, config["java_home"]).write(config["keystore"])
 
 
 def run_test_node(node: LocalNode, config: Config) -> None:
@@ -146,7 +145,7 @@ def run_test_node(node: LocalNode, config: Config) -> None:
     unit.write_text(
         f"{config['files'][node.service.unit_file]}\n[Service]\nRestart=no\nEnvironmentFile=\nOOMScoreAdjust=1000\n"
         f"KillSignal=SIGKILL\nRuntimeMaxSec={config['settle_timeout']:.0f}\nBindPaths={' '.join(binds)}\n"
-        f'Environment="ES_JAVA_OPTS=-Xms{heap}m -Xmx{heap}m"\n',
+        f'Environment="ES_JAVA_OPTS=-Xms{heap}m -Xmx{heap}m {_QUICK_START}"\n',
         encoding="utf-8",
     )
     try:

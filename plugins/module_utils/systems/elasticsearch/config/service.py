@@ -104,6 +104,11 @@ class Service:
         return f"{self.work_dir}/joined"
 
     @property
+    def keystore_digest_file(self) -> str:
+        """The path of the checksum of the keystore that the role has written last, together with its secrets."""
+        return f"{self.work_dir}/keystore.sha256"
+
+    @property
     def staging_dir(self) -> str:
         """The directory that has the new files until the change is finished."""
         return f"{self.work_dir}/next"

@@ -66,5 +66,5 @@ def change_password(node: LocalNode, config: Config, former_password: str) -> bo
     secrets = {name: value for name, value in config["keystore"].items() if name == BOOTSTRAP_PASSWORD}
     is_stale = bool(keystore.find_changed_secrets(node, secrets))
     if is_stale:
-        keystore.write_secrets(node, node.home, node.config_dir, config["java_home"], secrets)
+        keystore.Keystore(node, node.service.account, node.home, node.config_dir, config["java_home"]).write(secrets)
     return login is not node or is_stale

@@ -55,6 +55,7 @@ def describe_footprint(variables: _Variables, params: Params, config: Optional[C
             *(file["dest"] for file in (config["certificates"] if config else ())),
             *(locate_copy(config_dir, name) for name in TLS_FILES.values()),
             service.secrets_dir,
+            service.keystore_digest_file,
             service.staging_dir,
             service.backup_dir,
             Service(service.service_name).write_mark,
