@@ -74,7 +74,9 @@ _START_OF_PYTHON = "python3 -I -c pass"
 _ADVERT_S = 1.0
 #: repl-diskless-sync-delay: a master of Redis waits so long before it sends its data to a new or restarted replica
 _SYNC_DELAY_S = 5.0
-_FIRST_WAITS_S = {"keepalived": FIRST_WAITS_S, "redis_cluster": _SYNC_DELAY_S}
+#: dc-deadtime: a new Pacemaker cluster waits so long before it elects its coordinator
+_DC_DEADTIME_S = 20.0
+_FIRST_WAITS_S = {"keepalived": FIRST_WAITS_S, "pacemaker": _DC_DEADTIME_S, "redis_cluster": _SYNC_DELAY_S}
 
 
 class Timing(NamedTuple):

@@ -2,12 +2,6 @@
 # SPDX-FileCopyrightText: 2026 the steadfast.ha authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-- name: Create the directories for the systemd drop-ins
-  steadfast.ha.node_files:
-    files:
-      - {path: "{{ __cluster_files.config.drop_ins | map(attribute='path') | map('dirname') | unique | list }}", state: directory}
-  when: "'drop_ins' in __cluster_steps"
-
 - name: Install the agents for links, health checks and cloud addresses, and the start guard
   steadfast.ha.node_files:
     files: "{{ __cluster_files.config.agents }}"
@@ -22,11 +16,8 @@
   when: "'allow_start' in __cluster_steps"
 
 - name: Write the systemd drop-ins that keep a fenced node from returning too early
-  ansible.builtin.copy:
-    dest: "{{ __cluster_files.config.drop_ins[item].path }}"
-    content: "{{ __cluster_files.config.drop_ins[item].content }}"
-    mode: "0644"
-  loop: "{{ range(__cluster_files.config.drop_ins | length) | list }}"
+  steadfast.ha.node_files:
+    files: "{{ __cluster_steps.drop_ins.files }}"
   diff: false
   register: __pacemaker_drop_ins
   when: "'drop_ins' in __cluster_steps"

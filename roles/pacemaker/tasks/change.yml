@@ -86,7 +86,9 @@
 
 - name: Set up pcsd
   ansible.builtin.include_tasks: pcs.yml
-  when: "'pcs_account' in __cluster_steps"
+  when:
+    - "'pcs_account' in __cluster_steps"
+    - "'pcs_first' not in __cluster_plan.phases"
 
 - name: Finish the change of the firewall
   ansible.builtin.import_tasks: "{{ role_path | dirname }}/cluster/tasks/close_firewall.yml"

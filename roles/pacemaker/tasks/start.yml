@@ -20,6 +20,10 @@
 - name: Configure and start the cluster services
   ansible.builtin.import_tasks: "{{ role_path }}/tasks/services.yml"
 
+- name: Set up pcsd, while the new cluster elects its coordinator
+  ansible.builtin.include_tasks: pcs.yml
+  when: "'pcs_first' in __cluster_steps"
+
 - name: Wait until all nodes have joined the cluster
   steadfast.ha.cluster_wait:
     expected: "{{ __cluster_steps.join.expected }}"

@@ -6,14 +6,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from os.path import dirname
 
+from ....host.files import FileEntry
 from ....pipeline.errors import shorten_reasons
 from ....pipeline.plan import Step, Turn
 from ....pipeline.transaction.interface import plan_watch
 from ..config.nodes import list_resources_on
 from ..types import PacemakerNode
 from .keys import KEY_CHANGES
-from .phases import Expected, Names, Phase, Reset
+from .phases import Expected, Files, Names, Phase, Reset
 
 #: How long clients may wait after Pacemaker has finished a step, until the service listens. In seconds.
 PATIENCE_S = 8
@@ -43,7 +45,10 @@ def plan_boot(node: PacemakerNode) -> Iterator[Step]:
         has_guard = any(file["template"] == "start-guard.conf.j2" for file in node.config["drop_ins"])
         if has_guard and node.state["units"]["pacemaker"]["pid"]:
             yield replace(step, phase=Phase.ALLOW_START)
-        yield step
+        drop_ins = node.config["drop_ins"]
+        directories = FileEntry(path=sorted({dirname(file["path"]) for file in drop_ins}), state="directory")
+        files = [FileEntry(path=[file["path"]], content=file["content"]) for file in drop_ins]
+        yield replace(step, arguments=Files(files=[directories, *files]))
     for unit in node.validation["enabled_units"]:
         reason = "Pacemaker starts it, and it must not run twice"
         yield Step(Phase.DISABLE_UNITS, node.host, f"disable {unit} at boot", reason, arguments=Names(names=[unit]))

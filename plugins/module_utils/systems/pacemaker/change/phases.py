@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from typing import Literal, Optional, TypedDict
 
+from ....host.files import FileEntry
 from ....pipeline.plan import BasePhase
 from ..config.layout import Layout
 
@@ -50,6 +51,8 @@ class Phase(BasePhase):
     REMOVE_QDEVICE = "remove_qdevice"
     START = "start"
 
+    #: The phases of pcs come here, and not at the end: a new cluster waits for dc-deadtime anyway.
+    PCS_FIRST = "pcs_first"
     JOIN = "join"
     WATCH_JOIN = "watch_join"
     MAINTENANCE_OFF = "maintenance_off"
@@ -76,6 +79,12 @@ class Phase(BasePhase):
     RENAME = "rename"
     #: for a cluster that had to be started first
     UNDO_CIB_LATER = "undo_cib_later"
+
+
+class Files(TypedDict):
+    """What the module node_files writes."""
+
+    files: list[FileEntry]
 
 
 class Names(TypedDict):

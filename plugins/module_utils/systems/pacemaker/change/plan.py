@@ -87,19 +87,24 @@ def plan_change(cluster: PacemakerCluster) -> Plan:
     ]
     running = [node for node in nodes if not node.values["stays_stopped"]]
     is_interrupted = any(node.state["cib"]["in_run_maintenance"] for node in running)
+    needs_pcs = any(node.validation["pcs_reason"] for node in nodes)
+    pcs_steps = [step for node in nodes if needs_pcs for step in node_steps.plan_pcs(node)]
     if stopped or reload_hosts or is_interrupted:
         # An sbd without its disks must not run without Pacemaker.
         steps += plan_join(change, starts, joined, waits_for_corosync=not resets)
     elif starts or maintenance_off:
-        steps += [*starts, *(Step(Phase.JOIN, node.host, arguments=Wait(expected=joined)) for node in running)]
+        steps += starts
+        if pcs_steps and not any(node.state["cib"]["exists"] for node in nodes):
+            steps += [*(Step(Phase.PCS_FIRST, node.host) for node in nodes), *pcs_steps]
+            pcs_steps = []
+        steps += [Step(Phase.JOIN, node.host, arguments=Wait(expected=joined)) for node in running]
     for host, services in restarts.items():
         steps += node_steps.plan_turn(cluster.nodes[host], services, joined, is_alone=len(running) == 1)
     steps += maintenance_off
     if not cluster.nodes[coordinator].values["stays_stopped"]:
         steps += plan_cib(change, has_starts=bool(starts))
     steps += [step for node in nodes for step in node_steps.plan_record(node)]
-    if any(node.validation["pcs_reason"] for node in nodes):
-        steps += [step for node in nodes for step in node_steps.plan_pcs(node)]
+    steps += pcs_steps
     has_stopped_node = any(node.values["stays_stopped"] for node in nodes)
     return Plan(
         steps=steps,
