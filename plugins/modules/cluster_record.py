@@ -42,7 +42,7 @@ EXAMPLES = r"""
 
 import os
 
-from ansible_collections.steadfast.ha.plugins.module_utils import code_cache  # noqa: F401  # pylint: disable=unused-import
+from ansible_collections.steadfast.ha.plugins.module_utils import code_cache
 from ansible_collections.steadfast.ha.plugins.module_utils.host.module import NodeModule
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.record import record_system
 from ansible_collections.steadfast.ha.plugins.module_utils.uninstall.types import Footprint
@@ -56,6 +56,7 @@ def main() -> None:
     with module.work_as_root(". Correct that, then run this again."):
         if not module.check_mode:
             record_system(module.run_in_english, module.params["system"], Footprint(**module.params["footprint"]))
+            code_cache.create_directory()
     # Otherwise a node that the plan leaves alone would count as changed.
     module.exit_json(changed=False)
 

@@ -91,10 +91,10 @@ def install_command(run: Run, name: str, settings: Settings, files: Sequence[Fil
         if (path := entry["path"][0]) in differing:
             make_directories(os.path.dirname(path), 0o755)
             write_atomically(path, decode_content(entry), int(entry["mode"], 8))
+    if is_new:
+        systemd.systemctl(run, "enable", "--no-reload", layout.TIMER)
     if is_new or set(differing) - {layout.PROGRAM}:
         systemd.systemctl(run, "daemon-reload")
-    if is_new:
-        systemd.systemctl(run, "enable", layout.TIMER)
     begin_drills(settings["system"], int(time.time()))
     renamed = [other for other in list_clusters(settings["system"]) if other != name and _is_same(other, settings)]
     former_files = [*map(get_settings_path, renamed), *map(_find_metrics_path, [name, *renamed])]
@@ -111,6 +111,9 @@ def install_command(run: Run, name: str, settings: Settings, files: Sequence[Fil
 def remove_command(run: Run, system: str) -> None:
     """Remove what belongs to a system. The command goes with the last one. Raises HostError and OSError."""
     names = list_clusters(system)
+    if not list_names():
+        # A first run that has failed leaves the compiled code of the modules.
+        remove_tree(layout.RUNTIME_DIR)
     if not names:
         return
     is_last = names == list_names()

@@ -56,7 +56,7 @@ def list_files(root: Path) -> list[str]:
 
 def test_the_second_run_has_no_step(node: Node, settings: Settings) -> None:
     assert node.converge(settings) == ["install"]
-    assert node.commands == ["daemon-reload", f"enable {layout.TIMER}", f"start {layout.TIMER}"]
+    assert node.commands == [f"enable --no-reload {layout.TIMER}", "daemon-reload", f"start {layout.TIMER}"]
     assert os.stat(get_settings_path("keepalived")).st_mode & 0o777 == 0o600
     assert node.converge(settings) == []
 
@@ -90,6 +90,12 @@ def test_the_command_goes_with_the_last_system(node: Node, settings: Settings, r
     assert node.converge({**settings, "system": "tomcat"}) == []
     installation.remove_command(node.run, "tomcat")
     assert (list_files(root), node.commands[0]) == (["other.prom"], f"disable --now {layout.TIMER}")
+
+
+def test_the_compiled_code_of_a_failed_first_run_is_removed(node: Node) -> None:
+    Path(layout.RUNTIME_DIR, "bytecode").mkdir()
+    installation.remove_command(node.run, "keepalived")
+    assert not os.path.exists(layout.RUNTIME_DIR)
 
 
 def test_a_newer_file_is_refused(node: Node, settings: Settings) -> None:
