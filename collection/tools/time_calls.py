@@ -96,9 +96,10 @@ class Timer:
         self._one_call_s = statistics.median(self._run_playbook("one-call.json")[0] for _ in range(3))
 
     def time_playbook(self, name: str, playbook: str, *options: str, waits_s: float = 0) -> Timing:
-        """Run a playbook of the collection. The watches that its plan prints count as waits."""
+        """Run a playbook of the collection. The watches of its plan count as waits."""
         seconds, output = self._run_playbook(f"steadfast.ha.{playbook}", *options)
-        return Timing(name, seconds, self._one_call_s + waits_s + sum_watches_s(output))
+        watches_s = 0 if "--check" in options else sum_watches_s(output)
+        return Timing(name, seconds, self._one_call_s + waits_s + watches_s)
 
     def time_verb(self, verb: str, **variables: object) -> Timing:
         """Run the playbook SYSTEM_VERB."""
