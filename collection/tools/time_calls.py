@@ -25,6 +25,7 @@ from typing import NamedTuple
 
 import yaml
 from compare_runs import FIRST_WAITS_S, SETTINGS, print_machine, run_command, sum_watches_s
+from steadfast_elasticsearch import call, prepare_client
 from steadfast_estates import Estate
 from steadfast_examples import HERE, ROOT, Example, read_example
 from steadfast_user import UserExample
@@ -63,6 +64,7 @@ LARGE: Mapping[str, Mapping[str, object]] = {
     },
 }
 _ONE_CALL = [{"hosts": "all", "become": True, "gather_facts": False, "tasks": [{"ansible.builtin.ping": {}}]}]
+_INDICES = [f"l{number}-events" for number in range(10)]
 _SNAPSHOTS = "/srv/shared/snapshots"
 _REPOSITORY = {
     "elasticsearch_repository_paths": [_SNAPSHOTS],
@@ -172,6 +174,16 @@ def count_redis_instances(example: UserExample) -> int:
     return sum(int(example.shell(node, "pgrep --count --exact redis-server || true")) for node in example.nodes)
 
 
+def time_snapshots(example: UserExample, timer: Timer, indices: Sequence[str]) -> Iterator[Timing]:
+    """Yield the backup of these indices, and their restore after a loss. Raises RuntimeError."""
+    prepare_client(example)
+    for index in indices:
+        call(example, "PUT", f"{index}/_doc/1?refresh=true", {"text": "saved"})
+    yield timer.time_verb("backup", ha_backup="backup")
+    call(example, "DELETE", ",".join(indices))
+    yield timer.time_verb("restore", ha_backup="backup")
+
+
 def time_calls(example: UserExample, variables: Mapping[str, object]) -> Iterator[Timing]:
     """Yield the calls in the order of a cluster's life. Raises RuntimeError."""
     system = example.system
@@ -196,9 +208,11 @@ def time_calls(example: UserExample, variables: Mapping[str, object]) -> Iterato
         yield timer.time_verb("move", ha_node=first if system != "elasticsearch" else second)
     yield timer.time_playbook("restart", f"{system}_restart", waits_s=_SYNC_DELAY_S * count_redis_instances(example))
     yield timer.time_verb("rotate", ha_confirm=True)
-    if system in ("redis_cluster", "elasticsearch"):
+    if system == "redis_cluster":
         yield timer.time_verb("backup", ha_backup="backup")
         yield timer.time_verb("restore", ha_backup="backup", ha_confirm=True)
+    if system == "elasticsearch":
+        yield from time_snapshots(example, timer, _INDICES if variables else _INDICES[:1])
     yield timer.time_verb("uninstall", ha_confirm=True)
     if system == "keepalived":
         yield timer.time_rehearsal(variables)

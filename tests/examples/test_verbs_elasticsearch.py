@@ -8,25 +8,16 @@ import json
 import time
 from collections.abc import Iterator
 from contextlib import AbstractContextManager
-from typing import Any
 
 import pytest
+from steadfast_elasticsearch import CERTS, call, give_client, prepare_client, read_ca
 from steadfast_examples import ELASTICSEARCH_SECRETS, read_elasticsearch_password
 from steadfast_user import UserExample
 from steadfast_verbs import has_changed, run_verb, watch_clients
 
 pytestmark = [pytest.mark.logged, pytest.mark.verbs, pytest.mark.only_for("elasticsearch")]
 
-CERTS = "/etc/elasticsearch/certs"
 SNAPSHOTS = "/srv/shared/snapshots"
-REQUEST = """
-import base64, ssl, sys, urllib.request as web
-method, url, body = sys.argv[1:]
-login = base64.b64encode(b"elastic:" + open("/root/password", "rb").read()).decode()
-headers = {"Authorization": "Basic " + login, "Content-Type": "application/json"}
-request = web.Request(url, body.encode() or None, headers, method=method)
-print(web.urlopen(request, timeout=60, context=ssl.create_default_context(cafile="/root/ca.crt")).read().decode())
-"""
 #: leaves a machine as a new one is
 REPLACE = (
     "systemctl disable --now elasticsearch; userdel elasticsearch; rm -r /etc/systemd/system/elasticsearch.service "
@@ -52,25 +43,7 @@ PROBE = {
 @pytest.fixture(autouse=True)
 def _prepare_operator_and_client(example: UserExample) -> None:
     example.add_variables(elasticsearch_settle_timeout=300)
-    give_client(example, "password", read_elasticsearch_password(example))
-    give_client(example, "ca.crt", read_ca(example))
-
-
-def read_ca(example: UserExample) -> str:
-    return example.shell("es1", f"cat {CERTS}/generated-ca.crt") + "\n"
-
-
-def give_client(example: UserExample, name: str, text: str) -> None:
-    example.lab.execute("client", "sh", "-c", f'printf %s "$1" >/root/{name}', "sh", text)
-
-
-def call(example: UserExample, method: str, path: str, body: object = None) -> Any:
-    url = f"https://{example.lab.state.plan.node('es1').cable('service').ipv4}:9200/{path}"
-    code, output = example.lab.execute(
-        "client", "python3", "-c", REQUEST, method, url, json.dumps(body) if body else ""
-    )
-    assert code == 0, output
-    return json.loads(output)
+    prepare_client(example)
 
 
 def get_master(example: UserExample) -> str:
