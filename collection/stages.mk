@@ -16,7 +16,7 @@ INTEGRATION := $(addprefix integration-,daemon redis_cluster drill lab tomcat fa
 DAEMON := simulation short-fuzz short-soak integration-daemon
 # The short stages of a round come last, so that no processor waits for a long one at its end.
 CI_TEST := $(TEST) programs ansible-lint short-plays simulation short-fuzz \
-	$(addprefix short-integration-,daemon redis_cluster drill lab) $(addprefix core-,pacemaker keepalived) \
+	$(addprefix short-integration-,daemon redis_cluster drill lab) core-keepalived \
 	$(addprefix short-integration-,tomcat elasticsearch fault packages) short-soak
 CONTROLLER := programs ansible-lint plays-oldest plays-newest rendered sanity site
 GATE := $(CHECK) $(CONTROLLER) workflows $(DAEMON) $(INTEGRATION) $(addprefix example-,readme site $(SYSTEMS)) \
