@@ -451,6 +451,8 @@ releases:
         are slow. A probe that asks too seldom for its budget is inconclusive.
       - elasticsearch - ``steadfast-health`` keeps one hidden index with one document,
         ``steadfast-verify-health-*``, for its test write.
+      - elasticsearch - a run starts the keystore tool only if the keystore or a secret
+        has changed since the role wrote them.
       - elasticsearch - if a setting changes that acts only on the master, a changed
         node becomes the master before the former one restarts.
       - elasticsearch - the plan also has rows for the removal of secrets, for declared
