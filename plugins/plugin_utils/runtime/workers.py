@@ -26,5 +26,3 @@ def prepare_workers() -> None:
         list(loader.all())
     for path in Path(__file__).parents[2].glob("filter/*.py"):
         importlib.import_module(f"...filter.{path.stem}", __package__)
-    # The loaded code stays until the end. The main process need not search it either, also not when it exits.
-    gc.freeze()
