@@ -8,8 +8,8 @@ major_changes:
     serves. Only one restarts at a time, and at most five times in 15 minutes. See ``docs/systems/tomcat-sessions.md``.
 breaking_changes:
   - >-
-    tomcat - verify fails with ``sessions-out-of-date`` while a Tomcat lacks session writes; it only warned. Run ``steadfast.ha.tomcat`` once after the
-    upgrade. It restarts one Tomcat at a time, and keeps the sessions. Until then no Tomcat restarts itself, and each one that was out counts as out of date.
+    tomcat - verify fails with ``sessions-out-of-date`` while a Tomcat lacks session writes; it only warned. Until step 3 of the upgrade,
+    no Tomcat restarts itself, and each Tomcat that was cut off counts as out of date.
   - >-
     tomcat - a new cluster encrypts its sessions with a generated key. A running cluster stays as it is, and its plan warns. To switch it, set
     ``tomcat_encryption_enabled`` to true, and run once with ``-e ha_accept=replication-changes``; that ends all sessions. Set it to false to keep clear text.
@@ -18,19 +18,15 @@ breaking_changes:
     give the user of Tomcat the same id on all.
   - >-
     tomcat - the plan refuses to stop or drain a Tomcat of a cluster that still runs with the files of 2.0.0, because it cannot send the session values that
-    were changed in place. First run ``steadfast.ha.tomcat`` with 3.0.0. To lose those values instead, add ``-e ha_accept=sessions-not-copied:unknown``.
-minor_changes:
+    were changed in place. Its first restart loses those values. So choose a time with few users, and add
+    ``-e ha_accept=sessions-not-copied:unknown`` to that run.
   - >-
-    tomcat - the plan also has rows for the update of workers on a balancer whose files stay, for the drain and the secrets of a Tomcat that leaves, and for
-    the record of what health checks expect.
+    tomcat - with encrypted sessions, an upgrade from a Tomcat before 10.1.56 to a later one needs your consent, because the two cannot read each other's
+    messages. Add the ``ha_accept`` that the refusal prints. Verify names such a mix as ``encryption-versions-differ``.
 security_fixes:
   - mod_jk - on Debian and Ubuntu, systemd creates ``/run/lock/apache2`` at boot. A local user could take that name first, and Apache then did not start.
 bugfixes:
   - tomcat - a Tomcat that starts takes the sessions from a peer that serves and has all writes. It took them from the oldest peer, which could lack some.
   - tomcat - a cut or a pause in which no user wrote no longer makes a restart need your consent.
   - tomcat - a new host no longer gives a shared ``tomcat_application_dir`` to its own group, after which the other hosts could not read it. The plan refuses.
-  - >-
-    tomcat - with encrypted sessions, an upgrade from a Tomcat before 10.1.56 to a later one needs your consent, because the two cannot read each other's
-    messages. Verify names such a mix as ``encryption-versions-differ``.
-  - tomcat - the sessions that the role's own requests begin at a Tomcat are ended at once. With asynchronous copies, they time out after one second.
   - tomcat - with asynchronous copies, a rolling change could fail for attributes that a copy lacked. A Tomcat now sends them again before it stops.

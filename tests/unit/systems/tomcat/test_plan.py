@@ -389,3 +389,5 @@ def test_no_tomcat_stops_without_consent_if_one_cannot_send_changed_values(monke
     states["app2"]["instances"]["main"]["copies"] = copies
     monkeypatch.setattr(model, "read_states", lambda _hosts: states)
     assert list_refused(model, make_inventory("12", java_options="-Xmx1g")) == ["sessions-not-copied:unknown"]
+    with pytest.raises(RefusalError, match="its next stop loses them"):
+        model.plan(make_inventory("12", java_options="-Xmx1g"))
