@@ -24,12 +24,12 @@ breaking_changes:
     ``recovery_options`` to 19 in ``mod_jk_worker_options``.
   - pacemaker - on EL, resources get the documented stickiness of 100 instead of 1. To keep 1, set it in ``pacemaker_resource_defaults``.
   - >-
-    mod_jk - each request has a new connection to Tomcat, so that the loss of a Tomcat does not cost more after many users. ``mod_jk_sysctl`` has
-    three new kernel settings for the balancers. To keep the pool, add ``-DisableReuse`` to ``mod_jk_options``. Your own
-    templates keep the former behaviour.
+    mod_jk - each request has a new connection to Tomcat, so that a failover no longer gets slower with the number of idle connections.
+    ``mod_jk_sysctl`` has three new kernel settings for the balancers. To keep the pool, add ``-DisableReuse`` to ``mod_jk_options``.
+    Your own templates keep the former behaviour.
   - >-
     tomcat - the AJP connector and ``tomcat_executor`` have up to 1000 threads in place of 200, so that a busy Tomcat still answers the ping.
-    As many can send to the peers at once, in place of 25.
+    Up to 1000 threads can send sessions to the peers at once, in place of 25.
     The first run restarts the Tomcats one at a time. In that run, session values that were changed without ``setAttribute`` are still lost.
   - >-
     redis_cluster - ``redis_cluster_require_full_coverage`` is now ``false``, so that the loss of one shard does not stop the others.

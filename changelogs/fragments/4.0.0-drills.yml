@@ -12,5 +12,5 @@ minor_changes:
   - drill - the plan and the report list what the series does not try. ``drill_vip_unit`` names a service that the drill does not find.
   - drill - ``drill_rejoin_playbook`` rebuilds a lost primary of a database, so that the drill ends with a whole cluster.
   - drill - the probes ``http`` and ``command`` ask less often if their answers are slow. A probe that asks too seldom for its budget is inconclusive.
-  - drill - if clients are not served again, the report names the cause. The lines that the drill's own questions cause are no events.
+  - drill - if clients are not served again, the report names the cause.
   - examples - each page in ``docs/examples`` has a directory to rehearse. PostgreSQL and MariaDB get playbooks, and a probe that writes rows.

@@ -20,14 +20,10 @@ breaking_changes:
     copy during a drain. One data node, and an index template of the inventory without replicas, stay warnings. Remove the cause, or name the finding in
     ``ha_accept``.
   - >-
-    elasticsearch - the next run removes ``/etc/apt/sources.list.d/steadfast-elasticsearch.sources``. Beside Elastic's own line, apt read no source at all.
-    The role now has a private source. If Kibana or Filebeat came from that file, add Elastic's line.
+    elasticsearch - the next run removes ``/etc/apt/sources.list.d/steadfast-elasticsearch.sources``. If the machine also had Elastic's own source,
+    apt refused all sources. The role now keeps its source to itself. If Kibana or Filebeat came from that file, add Elastic's line.
   - >-
     elasticsearch_info - the return value ``snapshots`` is now ``contents.snapshots``.
-minor_changes:
-  - >-
-    elasticsearch - the plan also has rows for the removal of secrets, for declared objects that are written after a change, for the wait of a repeated drain,
-    and for the end of an allocation limit before ``elasticsearch_restart``.
 security_fixes:
   - >-
     elasticsearch - ``git add .`` took the keys in ``elasticsearch_ca_dir``. The next run writes a ``.gitignore`` there. If the keys are in your repository
@@ -53,7 +49,7 @@ bugfixes:
   - >-
     elasticsearch - if the server could not read a repository, backup and restore reported a missing master.
   - >-
-    elasticsearch - each run wrote a template with ``lifecycle`` or with the ``routing`` of an alias again, and so a role with ``query`` or
+    elasticsearch - each run wrote some objects again: templates with ``lifecycle`` or with the ``routing`` of an alias, and roles with ``query`` or
     ``remote_indices``.
   - >-
     elasticsearch - a drain or an undrain damaged ``cluster.routing.allocation.exclude._name`` if an operator had set it as an array.

@@ -7,11 +7,10 @@ major_changes:
     all systems - each node gets the command ``steadfast-health``, and a timer that runs it once a minute. It says whether the node serves and could
     take over, with the exit codes of Nagios. The next run installs it, and restarts no daemon for that.
   - >-
-    all systems - ``ha_metrics_directory`` writes that result for node_exporter. One file of alert rules and one dashboard serve all systems.
-    See ``docs/systems/monitoring.md``.
+    all systems - with ``ha_metrics_directory``, each node writes the result of ``steadfast-health`` for node_exporter. One file of alert rules and one
+    dashboard serve all systems. See ``docs/systems/monitoring.md``.
 
 minor_changes:
-  - drill - a series notes its time and its result on the nodes, for ``steadfast-health``.
   - keepalived - ``examples/prometheus/keepalived-exporter.conf`` lets an exporter read the status files in the sandbox.
   - elasticsearch - ``steadfast-health`` keeps one hidden index with one document, ``steadfast-verify-health-*``, for its test write.
 

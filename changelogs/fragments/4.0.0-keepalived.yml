@@ -4,10 +4,10 @@
 
 breaking_changes:
   - >-
-    keepalived - a new entry of ``keepalived_instances`` without ``cloud_address`` has ``arp_check``, so a backup that hears no adverts does not
+    keepalived - ``arp_check`` is now on for most new entries of ``keepalived_instances``, so a backup that hears no adverts does not
     become a second master. A running instance keeps its setting, also if you remove the key, and the plan warns if it is off.
     Add ``arp_check: true`` to it, or ``arp_check: false``.
-    With multicast, the check needs ``keepalived_addresses`` for a member that is down.
+    With multicast, the check needs ``keepalived_addresses`` for a member that is down. See ``docs/systems/keepalived-options.md``.
   - >-
     keepalived - ``arp_check`` waits only for a holder that answers a ping at the VIP, or whose keepalived still runs this check. Let the members ping
     the VIP. A group that has the check is reloaded once, because its timeout is longer.
@@ -18,15 +18,8 @@ breaking_changes:
     heartbeat - verify fails with ``network-answers-arp`` if the network answers ARP in place of a peer, because a power loss would move no service.
     Let the nodes ping each other, and set ``heartbeat_network_answers_arp`` to true.
 
-minor_changes:
-  - >-
-    keepalived - the code of ``steadfast-run`` is now in ``steadfast-run.2.pyz``. A run removes ``steadfast-run.pyz`` when no check can still read it.
-    That needs no reload.
-  - heartbeat - the plan shows that a reload clears the failures of groups, and that a migration installs support files and changes the metrics.
-
 bugfixes:
-  - heartbeat - the way back to Linux-HA also removes ``/var/lib/heartbeat/bytecode``.
-  - keepalived - verify fails if keepalived does not use an interface that was deleted and created again, as version 2.2.7 does not. A run restarts it.
+  - keepalived - keepalived 2.2.7 ignores an interface that was deleted and created again. Verify now fails for that, and a run restarts keepalived.
   - keepalived - ``arp_check`` does not prevent a failover on a network that answers ARP for a dead master.
   - keepalived - ``arp_check`` hears the adverts of an instance with ``auth.type=AH``.
   - keepalived, heartbeat and pacemaker - ``nginx -t`` runs in a private mount namespace, and changes no file and no owner. That needs Linux 5.12.

@@ -4,8 +4,8 @@
 
 breaking_changes:
   - >-
-    pacemaker - a change after which a resource fails is taken back, also if Pacemaker could start that resource on another node. If a later role of your
-    play completes the change, set ``ha_keep_failed_change``. See ``docs/systems/pacemaker-take-back.md``.
+    pacemaker - a change after which a resource fails is taken back, also if Pacemaker could start that resource on another node.
+    See ``docs/systems/pacemaker-take-back.md``.
   - >-
     pacemaker - a new service or address starts before the resources that depend on it get their constraints. So these are no longer restarted. Restart
     a service yourself if it has to notice the new resource.

@@ -4,7 +4,7 @@
 
 major_changes:
   - >-
-    redis_cluster - a setting that needs no restart goes to one shard first, and each step is judged by a write. A change that does harm is taken back.
+    redis_cluster - a setting that needs no restart goes to one shard first, and each step is judged by a write.
     See ``docs/systems/redis-cluster-changes.md``.
 breaking_changes:
   - >-

@@ -11,7 +11,8 @@ major_changes:
     templates, repositories, policies and roles. See ``docs/systems/elasticsearch-changes.md``.
 breaking_changes:
   - >-
-    tomcat - other access rules for a site that serves need ``-e ha_accept=shuts-out-clients``. A port without a mounted page that ends needs ``service-ends``.
+    tomcat - to change the access rules of a running site, add ``-e ha_accept=shuts-out-clients``. To remove a port that has no mounted page, add
+    ``-e ha_accept=service-ends``.
   - >-
     elasticsearch - another HTTP port, fewer addresses, a switch of TLS for HTTP, a certificate with fewer names, a new password in ``elasticsearch_users``,
     and fewer rights for a user or a role need ``-e ha_accept=shuts-out-clients``.
@@ -19,6 +20,5 @@ breaking_changes:
     tomcat, elasticsearch - in a first run, in a run on a cluster that serves no client, and in ``tomcat_rotate``, a node that fails keeps its new files.
     So does an Elasticsearch node that fails in an upgrade.
 minor_changes:
-  - tomcat - the balancer that holds a VIP gets its new files after the others.
   - >-
     elasticsearch - if a setting changes that acts only on the master, a changed node becomes the master before the former one restarts.

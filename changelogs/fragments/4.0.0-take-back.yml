@@ -22,13 +22,12 @@ breaking_changes:
     keepalived, heartbeat, pacemaker - the plan refuses a VIP on the interface of another network (``vip-on-wrong-interface``), and verify fails
     for it. Clients do not learn of a failover there. Correct the interface. If both interfaces are in the same VLAN, add this name to
     ``ha_accept``. If the interface has no fixed address, only a run that puts the VIP there is refused, and verify warns.
+  - >-
+    keepalived, heartbeat, pacemaker - the plan refuses a VIP whose prefix takes the route to other members away, such as a ``/24`` on ``lo``
+    (``vip-hides-members``). Pacemaker fenced one node after the other for it. Correct the prefix or the interface.
 
 minor_changes:
   - node - a timer on the node undoes a firewall rule for the SSH port, or a kernel setting in ``net.*``, if it cuts Ansible off.
-  - all systems - a gate that protects against an outage only warns if no client is served, or if the run returns to the last good state.
-
-bugfixes:
-  - keepalived - a check that fails only on the holder, and a wrong ``interface``, no longer stay in force.
   - >-
-    keepalived, heartbeat, pacemaker - the plan refuses a VIP whose prefix takes the route to other members away, such as a ``/24`` on ``lo``
-    (``vip-hides-members``). Pacemaker fenced one node after the other for it.
+    all systems - a run no longer refuses a step because of an outage if clients are already without service, or if you return to the former
+    configuration. It warns instead.

@@ -8,7 +8,7 @@ breaking_changes:
     Before you correct such a name, read what the right variable will change. If the variable is your own and none of your files reads it, add its name to
     ``ha_accept``. See ``docs/systems/variables.md``.
   - all roles - a timer far outside of its plausible range is refused. Correct its unit, or add the name of the variable to ``ha_accept``.
-  - all roles - ``-e ha_resource`` is refused by a playbook that does not read it, and an empty ``-e target`` by each. Leave them out.
+  - all roles - a playbook that does not use ``ha_resource`` now refuses it. All playbooks refuse an empty ``-e target``. Remove these from your commands.
 
 bugfixes:
   - all roles - with a misspelt ``-e target``, a verb worked on all clusters.

@@ -4,8 +4,9 @@
 
 # CHANGELOG.md sorts each section, capital letters first. So in breaking_changes, only the steps begin with one.
 release_summary: >-
-  The defaults are safer. Redis keeps each write that ``WAIT`` has confirmed, a backup of Elasticsearch has the data streams, verify fails without a standby,
-  and new clusters are closed. Before you upgrade, read the porting guide below.
+  The defaults are safer. The crash of a Redis master no longer loses writes that ``WAIT`` has confirmed. A backup of Elasticsearch has the data streams.
+  Verify fails without a standby. New clusters of Elasticsearch have a login and TLS, and new Tomcat clusters encrypt their sessions.
+  A run takes a harmful change back. Before you upgrade, read the porting guide below.
   From 2.0.0, also read that of 3.0.0. ``docs/limits.md`` has the known limits.
 
 breaking_changes:
@@ -16,7 +17,8 @@ breaking_changes:
     run it without these options. Do that before you use a verb or a drill.
   - >-
     Step 4 of the upgrade - expect these restarts, one node at a time. heartbeat hands over its groups, and restarts; the services of a group restart with each
-    move. Each Tomcat restarts. keepalived, Apache, Redis, Elasticsearch, corosync, Pacemaker and their resources go on.
+    move. Each Tomcat restarts. keepalived, Apache, Redis, Elasticsearch, corosync, Pacemaker and their resources keep running.
+    If you come from 2.0.0, keepalived restarts, too.
   - >-
     make - the targets of a clone, such as ``make rehearse``, run on Python 3.15 and ansible-core 2.22. They download that Python if the machine has none.
     Without access to the internet, install it first. The collection itself still runs on ansible-core 2.16 and newer.
@@ -36,17 +38,15 @@ breaking_changes:
 minor_changes:
   - tomcat - the rule ``parameters-dropped`` refuses a new ``maxPostSize`` or ``maxParameterCount`` of 0. Tomcat then drops what users send; -1 means no limit.
   - all roles - each task that changes a node has a row in the plan. So some plans have more rows than before, for the same work.
-  - all roles - a run with nothing to do takes no lock, and makes two module calls on each node. All clusters are read, planned and verified together.
-  - elasticsearch - a run starts the keystore tool only if the keystore or a secret has changed since the role wrote them.
-  - redis_cluster - a new cluster attaches all replicas at the same time, and no longer waits 5 s for each replica.
-  - all roles - a node that has ``steadfast-health`` keeps the compiled code of the modules in ``/run/steadfast-health``, so each call is shorter.
+  - all roles - a run with nothing to do is faster, and takes no lock. All clusters are read, planned and verified together. See ``docs/run-times.md``.
+  - all roles - from its first change on, a node keeps the compiled code of the modules in ``/run/steadfast-health``.
   - all roles - if the change of one cluster does harm, the run changes no later cluster of that system.
   - all roles - the records on the nodes have a format number. A file of a newer version is refused, and no longer called damaged. See ``docs/stored-files.md``.
   - redis_cluster - a backup records the checksums of its snapshots, and a restore compares them first.
 
 bugfixes:
   - redis_cluster - if ``maxclients`` did not fit ``redis_cluster_limit_nofile``, each later run failed. The run now takes the lower value, as a start does.
-  - redis_cluster - a master that was back from a kill or a power loss before the election made its replicas delete writes that ``WAIT`` had confirmed.
+  - redis_cluster - if a crashed master was back before the election, its replicas deleted writes that ``WAIT`` had confirmed.
   - redis_cluster - a backup replaced the former one, also with empty snapshots.
   - >-
     redis_cluster - an upgrade to Redis 8.6 or 8.8 took no snapshots for a rollback, and the way back was not refused. A version that the role does not know
