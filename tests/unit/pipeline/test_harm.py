@@ -209,6 +209,12 @@ CHANGED = {"has_changes": True, "is_undoing": False, "changed": ["/a"], "foreign
         ({"stays": ["n1: /b"]}, {}, ["not taken back:\n- n1: /b."], "drop drop"),
         ({"lost": ["n3"]}, {}, ["n3 may still have the change", "run: COMMAND"], "undone undone"),
         (
+            {"lost": ["n3"]},
+            {"harms": ["n3 no longer answers Ansible"]},
+            ["back on the nodes that answer. This is wrong now:\n- n3 no longer", "n3 may still have the change"],
+            "undone undone",
+        ),
+        (
             {"left": {"n1": "it is the last"}},
             {"differences": {"n1": CHANGED, "n2": {"has_changes": False}}},
             ["NOT TAKEN BACK", "n1: the change, because it is the last", "n2: the former state", "run: COMMAND"],
@@ -230,6 +236,7 @@ CHANGED = {"has_changes": True, "is_undoing": False, "changed": ["/a"], "foreign
         "resumed",
         "foreign file",
         "lost node",
+        "the lost node is all that is wrong",
         "last member",
         "failed",
         "unreadable",

@@ -129,15 +129,11 @@ def test_the_cache_for_compiled_code_is_the_first_import_of_each_module(project:
     assert [name for name, line in first_imports.items() if "import code_cache" not in line] == []
 
 
-@pytest.mark.parametrize("has_directory", [True, False])
-def test_a_node_compiles_a_payload_once_and_changed_code_again(
-    project: Path, tmp_path: Path, has_directory: bool
-) -> None:
-    """Without the directory of steadfast-health, it keeps nothing."""
+@pytest.mark.parametrize("is_changed", [True, False])
+def test_a_node_compiles_a_payload_once_and_changed_code_again(project: Path, tmp_path: Path, is_changed: bool) -> None:
+    """A node that no run has changed keeps nothing."""
     package = "ansible_collections/steadfast/ha/plugins/module_utils"
     directory = tmp_path / "run"
-    if has_directory:
-        directory.mkdir()
     sources = {
         name: (project / "plugins/module_utils" / name).read_text(encoding="utf-8")
         for name in ("code_cache.py", "programs/bytecode.py", "programs/__init__.py", "health/__init__.py")
@@ -149,6 +145,8 @@ sys.path.insert(0, "payload.zip")
 from {package.replace("/", ".")} import code_cache
 sys.addaudithook(lambda event, arguments: event == "compile" and print("compiled"))
 from {package.replace("/", ".")} import reader
+if {is_changed}:
+    code_cache.create_directory()
 """
 
     def call(word: str) -> list[str]:
@@ -159,7 +157,7 @@ from {package.replace("/", ".")} import reader
                 payload.writestr(f"{package}/{name}", text)
         return subprocess.check_output([sys.executable, "-I", "-c", script], cwd=tmp_path, text=True).split()
 
-    assert call("old") == ["compiled", "old"]
-    assert call("old") == (["old"] if has_directory else ["compiled", "old"])
+    assert [call("old"), call("old")] == [["compiled", "old"]] * 2
+    assert call("old") == (["old"] if is_changed else ["compiled", "old"])
     assert call("new") == ["compiled", "new"]
-    assert directory.exists() == has_directory
+    assert directory.exists() == is_changed

@@ -303,6 +303,9 @@ EXAMPLES: dict[str, Example] = {
     "resource-without-monitor": example(resources=[UNMONITORED]),
     "address-without-link-monitor": example(link_monitor_enabled=False),
     "vip-hides-members": example(resources=[{"name": "second", "vip": {"address": "10.0.1.20/24", "device": "lo"}}]),
+    "vip-on-wrong-interface": example(
+        resources=[{"name": "second", "vip": {"address": "10.0.1.20/32", "device": "eth1"}}]
+    ),
     "invalid-totem": example(totem={"token": 3000, "consensus": 3000}),
     "invalid-node": example(conf=("ring1_addr: 10.0.0.12", "")),
     "node-listed-twice": example(conf=("10.0.0.12", "10.0.0.11")),

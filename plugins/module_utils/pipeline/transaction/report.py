@@ -109,7 +109,10 @@ def format_report(failure: Failure, ending: Ending, command: str) -> str:
 
 
 def _describe_return(failure: Failure, ending: Ending, command: str) -> Sequence[str]:
-    if ending["harms"]:
+    if ending["harms"] and failure["lost"]:
+        # A lost node counts as harm, also while clients are served.
+        lines = [format_list("The former state is back on the nodes that answer. This is wrong now:", ending["harms"])]
+    elif ending["harms"]:
         headline = "The former state is back, but the harm stays. So the change may not be the cause."
         lines = [format_list(headline, ending["harms"])]
     elif ending["doubts"]:
