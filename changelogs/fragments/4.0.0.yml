@@ -38,7 +38,8 @@ breaking_changes:
 minor_changes:
   - tomcat - the rule ``parameters-dropped`` refuses a new ``maxPostSize`` or ``maxParameterCount`` of 0. Tomcat then drops what users send; -1 means no limit.
   - all roles - each task that changes a node has a row in the plan. So some plans have more rows than before, for the same work.
-  - all roles - a run with nothing to do is faster, and takes no lock. All clusters are read, planned and verified together. See ``docs/run-times.md``.
+  - all roles - a run with nothing to do takes no lock. All clusters are read, planned and verified together.
+  - all roles - a change can take longer than with 3.0.0, because the run watches each step. See ``docs/run-times.md``.
   - all roles - from its first change on, a node keeps the compiled code of the modules in ``/run/steadfast-health``.
   - all roles - if the change of one cluster does harm, the run changes no later cluster of that system.
   - all roles - the records on the nodes have a format number. A file of a newer version is refused, and no longer called damaged. See ``docs/stored-files.md``.
