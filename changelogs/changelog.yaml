@@ -55,9 +55,9 @@ releases:
       - mod_jk - a request whose Tomcat dies is no longer repeated, so that it cannot
         end the next one. It gets 502. To repeat a GET as before, set ``recovery_options``
         to 19 in ``mod_jk_worker_options``.
-      - mod_jk - each request has a new connection to Tomcat, so that the loss of
-        a Tomcat does not cost more after many users. ``mod_jk_sysctl`` has three
-        new kernel settings for the balancers. To keep the pool, add ``-DisableReuse``
+      - mod_jk - each request has a new connection to Tomcat, so that a failover no
+        longer gets slower with the number of idle connections. ``mod_jk_sysctl``
+        has three new kernel settings for the balancers. To keep the pool, add ``-DisableReuse``
         to ``mod_jk_options``. Your own templates keep the former behaviour.
       - 'modules - ``cluster_health`` and ``cluster_state`` are internal now. Use
         ``SYSTEM_info``, or ``tasks_from: verify``. Do not rely on their options and
@@ -85,10 +85,10 @@ releases:
         so that the loss of one shard does not stop the others. The next run sets
         it without a restart.
       - tomcat - the AJP connector and ``tomcat_executor`` have up to 1000 threads
-        in place of 200, so that a busy Tomcat still answers the ping. As many can
-        send to the peers at once, in place of 25. The first run restarts the Tomcats
-        one at a time. In that run, session values that were changed without ``setAttribute``
-        are still lost.
+        in place of 200, so that a busy Tomcat still answers the ping. Up to 1000
+        threads can send sessions to the peers at once, in place of 25. The first
+        run restarts the Tomcats one at a time. In that run, session values that were
+        changed without ``setAttribute`` are still lost.
       release_summary: Closes several ways by which a local user could become root,
         so upgrade soon. The role of each system works alone. ``make rehearse`` tries
         your own inventory in containers. Pacemaker gets SBD, and a template for its
@@ -109,15 +109,17 @@ releases:
       - Step 4 of the upgrade - expect these restarts, one node at a time. heartbeat
         hands over its groups, and restarts; the services of a group restart with
         each move. Each Tomcat restarts. keepalived, Apache, Redis, Elasticsearch,
-        corosync, Pacemaker and their resources go on.
-      - all roles - ``-e ha_resource`` is refused by a playbook that does not read
-        it, and an empty ``-e target`` by each. Leave them out.
-      - all roles - a text is refused if a file on its way would change it, such as
-        a blank or ``%`` in a directory of a service, ``{`` in ``corosync.conf``,
-        ``${`` in a password of Tomcat, or ``{#`` without ``!unsafe``. The message
-        names the variable and the character. Choose another value.
+        corosync, Pacemaker and their resources keep running. If you come from 2.0.0,
+        keepalived restarts, too.
+      - all roles - a playbook that does not use ``ha_resource`` now refuses it. All
+        playbooks refuse an empty ``-e target``. Remove these from your commands.
       - all roles - a timer far outside of its plausible range is refused. Correct
         its unit, or add the name of the variable to ``ha_accept``.
+      - all roles - a value is refused if it has a character that its configuration
+        file cannot hold. Examples are a blank or ``%`` in a directory of a service,
+        ``{`` in ``corosync.conf``, ``${`` in a password of Tomcat, or ``{#`` without
+        ``!unsafe``. The message names the variable and the character. Choose another
+        value.
       - 'all roles - a value that YAML or an INI inventory has changed is refused,
         such as the password ``0123``, the version ``8.10`` or ``051`` as a router
         id. So is ``yes`` or ``true`` as a password or in an environment, and, before
@@ -176,8 +178,9 @@ releases:
         a certificate with fewer names, a new password in ``elasticsearch_users``,
         and fewer rights for a user or a role need ``-e ha_accept=shuts-out-clients``.
       - elasticsearch - the next run removes ``/etc/apt/sources.list.d/steadfast-elasticsearch.sources``.
-        Beside Elastic's own line, apt read no source at all. The role now has a private
-        source. If Kibana or Filebeat came from that file, add Elastic's line.
+        If the machine also had Elastic's own source, apt refused all sources. The
+        role now keeps its source to itself. If Kibana or Filebeat came from that
+        file, add Elastic's line.
       - elasticsearch - verify fails for ``repository-unwritable``, ``no-replica``,
         ``copies-on-one-machine`` and ``allocation-off``, and for a shard with one
         copy during a drain. One data node, and an index template of the inventory
@@ -197,18 +200,19 @@ releases:
         that another node has taken the address. If your provider allows more calls,
         set ``interval`` to 10 in ``cloud_address``. Run the playbook of the system
         once; the holder then assigns the address again.
+      - 'keepalived - ``arp_check`` is now on for most new entries of ``keepalived_instances``,
+        so a backup that hears no adverts does not become a second master. A running
+        instance keeps its setting, also if you remove the key, and the plan warns
+        if it is off. Add ``arp_check: true`` to it, or ``arp_check: false``. With
+        multicast, the check needs ``keepalived_addresses`` for a member that is down.
+        See ``docs/systems/keepalived-options.md``.'
       - keepalived - ``arp_check`` waits only for a holder that answers a ping at
         the VIP, or whose keepalived still runs this check. Let the members ping the
         VIP. A group that has the check is reloaded once, because its timeout is longer.
-      - 'keepalived - a new entry of ``keepalived_instances`` without ``cloud_address``
-        has ``arp_check``, so a backup that hears no adverts does not become a second
-        master. A running instance keeps its setting, also if you remove the key,
-        and the plan warns if it is off. Add ``arp_check: true`` to it, or ``arp_check:
-        false``. With multicast, the check needs ``keepalived_addresses`` for a member
-        that is down.'
-      - keepalived - an entry of ``keepalived_scripts[].check`` that keepalived would
-        split at a blank is refused, except the first, and an option with its value.
-        Write an entry for each argument, or put single quotes into the entry.
+      - keepalived - in the list ``keepalived_scripts[].check``, an entry with a blank
+        is refused, because keepalived would split it. The first entry may have blanks,
+        and so may an option with its value. Write an entry for each argument, or
+        put single quotes into the entry.
       - keepalived - the plan refuses a new ``no_accept`` or ``vrrp_strict`` for a
         VIP at which a checked service listens. If you mean that, add ``strict-mode``
         to ``ha_accept``.
@@ -222,13 +226,16 @@ releases:
         are in the same VLAN, add this name to ``ha_accept``. If the interface has
         no fixed address, only a run that puts the VIP there is refused, and verify
         warns.
+      - keepalived, heartbeat, pacemaker - the plan refuses a VIP whose prefix takes
+        the route to other members away, such as a ``/24`` on ``lo`` (``vip-hides-members``).
+        Pacemaker fenced one node after the other for it. Correct the prefix or the
+        interface.
       - make - the targets of a clone, such as ``make rehearse``, run on Python 3.15
         and ansible-core 2.22. They download that Python if the machine has none.
         Without access to the internet, install it first. The collection itself still
         runs on ansible-core 2.16 and newer.
       - pacemaker - a change after which a resource fails is taken back, also if Pacemaker
-        could start that resource on another node. If a later role of your play completes
-        the change, set ``ha_keep_failed_change``. See ``docs/systems/pacemaker-take-back.md``.
+        could start that resource on another node. See ``docs/systems/pacemaker-take-back.md``.
       - pacemaker - a new service or address starts before the resources that depend
         on it get their constraints. So these are no longer restarted. Restart a service
         yourself if it has to notice the new resource.
@@ -276,26 +283,30 @@ releases:
         cluster stays as it is, and its plan warns. To switch it, set ``tomcat_encryption_enabled``
         to true, and run once with ``-e ha_accept=replication-changes``; that ends
         all sessions. Set it to false to keep clear text.
-      - tomcat - other access rules for a site that serves need ``-e ha_accept=shuts-out-clients``.
-        A port without a mounted page that ends needs ``service-ends``.
       - tomcat - the plan refuses to stop or drain a Tomcat of a cluster that still
         runs with the files of 2.0.0, because it cannot send the session values that
-        were changed in place. First run ``steadfast.ha.tomcat`` with 3.0.0. To lose
-        those values instead, add ``-e ha_accept=sessions-not-copied:unknown``.
+        were changed in place. Its first restart loses those values. So choose a time
+        with few users, and add ``-e ha_accept=sessions-not-copied:unknown`` to that
+        run.
       - tomcat - the shell of ``catalina.sh`` no longer acts on ``tomcat_java_options``,
         and on ``JAVA_OPTS`` in ``tomcat_environment``. Quotes, ``$CATALINA_BASE``
         and the variables of ``tomcat_environment`` work as before. Set other variables
         in ``tomcat_environment``, and replace ``$(command)`` by a fact of Ansible
         or a linked ``bin/setenv.sh``. If a quote is in the middle of an option, put
-        the whole option into quotes. An instance that has got a changed option so
-        far is restarted.
+        the whole option into quotes. If the shell has changed an option of an instance
+        until now, that instance restarts.
+      - tomcat - to change the access rules of a running site, add ``-e ha_accept=shuts-out-clients``.
+        To remove a port that has no mounted page, add ``-e ha_accept=service-ends``.
       - tomcat - verify fails with ``directory-not-writable`` if only some Tomcats
         can write to a directory of ``tomcat_writable_dirs``. If the hosts share it,
         give the user of Tomcat the same id on all.
       - tomcat - verify fails with ``sessions-out-of-date`` while a Tomcat lacks session
-        writes; it only warned. Run ``steadfast.ha.tomcat`` once after the upgrade.
-        It restarts one Tomcat at a time, and keeps the sessions. Until then no Tomcat
-        restarts itself, and each one that was out counts as out of date.
+        writes; it only warned. Until step 3 of the upgrade, no Tomcat restarts itself,
+        and each Tomcat that was cut off counts as out of date.
+      - tomcat - with encrypted sessions, an upgrade from a Tomcat before 10.1.56
+        to a later one needs your consent, because the two cannot read each other's
+        messages. Add the ``ha_accept`` that the refusal prints. Verify names such
+        a mix as ``encryption-versions-differ``.
       - tomcat, elasticsearch - in a first run, in a run on a cluster that serves
         no client, and in ``tomcat_rotate``, a node that fails keeps its new files.
         So does an Elasticsearch node that fails in an upgrade.
@@ -320,8 +331,8 @@ releases:
       - elasticsearch - a run assigns shards again that the cluster has given up on.
       - elasticsearch - an upgrade of the package failed if the keystore had an older
         format, as from 7.17 to 8.19. The node stayed stopped.
-      - elasticsearch - each run wrote a template with ``lifecycle`` or with the ``routing``
-        of an alias again, and so a role with ``query`` or ``remote_indices``.
+      - 'elasticsearch - each run wrote some objects again: templates with ``lifecycle``
+        or with the ``routing`` of an alias, and roles with ``query`` or ``remote_indices``.'
       - elasticsearch - if the server could not read a repository, backup and restore
         reported a missing master.
       - elasticsearch - restore prints the date of its snapshot, names older ones,
@@ -334,7 +345,6 @@ releases:
         service. It now ends with verify. Copy that play into your repository.
       - heartbeat - a password of a fence device that is not in UTF-8 reaches the
         agent unchanged.
-      - heartbeat - the way back to Linux-HA also removes ``/var/lib/heartbeat/bytecode``.
       - heartbeat, keepalived, pacemaker - a cloud address no longer uses up the provider's
         quota, which could prevent the next failover. Calls that fail are repeated
         with growing pauses, and a ``status_command`` that does not know no longer
@@ -342,15 +352,10 @@ releases:
       - keepalived - ``arp_check`` does not prevent a failover on a network that answers
         ARP for a dead master.
       - keepalived - ``arp_check`` hears the adverts of an instance with ``auth.type=AH``.
-      - keepalived - a check that fails only on the holder, and a wrong ``interface``,
-        no longer stay in force.
-      - keepalived - verify fails if keepalived does not use an interface that was
-        deleted and created again, as version 2.2.7 does not. A run restarts it.
+      - keepalived - keepalived 2.2.7 ignores an interface that was deleted and created
+        again. Verify now fails for that, and a run restarts keepalived.
       - keepalived, heartbeat and pacemaker - ``nginx -t`` runs in a private mount
         namespace, and changes no file and no owner. That needs Linux 5.12.
-      - keepalived, heartbeat, pacemaker - the plan refuses a VIP whose prefix takes
-        the route to other members away, such as a ``/24`` on ``lo`` (``vip-hides-members``).
-        Pacemaker fenced one node after the other for it.
       - keepalived, tomcat, checkup - files that include each other are refused at
         once. Reading them could take minutes.
       - node - your lines in ``/etc/hosts`` and similar files keep their line ends.
@@ -376,8 +381,6 @@ releases:
       - pacemaker - with Pacemaker 3.0.2, ``fencing-enabled`` and the other new names
         in the CIB won over the properties of the role. A run now sets both names.
       - redis_cluster - a backup replaced the former one, also with empty snapshots.
-      - redis_cluster - a master that was back from a kill or a power loss before
-        the election made its replicas delete writes that ``WAIT`` had confirmed.
       - redis_cluster - an upgrade to Redis 8.6 or 8.8 took no snapshots for a rollback,
         and the way back was not refused. A version that the role does not know now
         counts as one with a new data format.
@@ -385,6 +388,8 @@ releases:
         of ``redis_cluster_config`` that take one text, reach the server.
       - redis_cluster - if ``maxclients`` did not fit ``redis_cluster_limit_nofile``,
         each later run failed. The run now takes the lower value, as a start does.
+      - redis_cluster - if a crashed master was back before the election, its replicas
+        deleted writes that ``WAIT`` had confirmed.
       - redis_cluster - with ``redis_cluster_keep_clear_port`` and Redis 7.2 or newer,
         a drill called all members unreachable. It asked them by TLS at the port without
         TLS.
@@ -396,30 +401,25 @@ releases:
         need your consent.
       - tomcat - a new host no longer gives a shared ``tomcat_application_dir`` to
         its own group, after which the other hosts could not read it. The plan refuses.
-      - tomcat - the sessions that the role's own requests begin at a Tomcat are ended
-        at once. With asynchronous copies, they time out after one second.
       - tomcat - with asynchronous copies, a rolling change could fail for attributes
         that a copy lacked. A Tomcat now sends them again before it stops.
-      - tomcat - with encrypted sessions, an upgrade from a Tomcat before 10.1.56
-        to a later one needs your consent, because the two cannot read each other's
-        messages. Verify names such a mix as ``encryption-versions-differ``.
       - tomcat, checkup - an ``Include`` of Apache is also followed if its line is
         continued, or its path has a blank.
       major_changes:
-      - all systems - ``ha_metrics_directory`` writes that result for node_exporter.
-        One file of alert rules and one dashboard serve all systems. See ``docs/systems/monitoring.md``.
       - all systems - a run watches each step as a client, and takes a harmful change
         back. The next run finishes or undoes an interrupted change. See ``docs/systems/take-back.md``.
       - all systems - each node gets the command ``steadfast-health``, and a timer
         that runs it once a minute. It says whether the node serves and could take
         over, with the exit codes of Nagios. The next run installs it, and restarts
         no daemon for that.
+      - all systems - with ``ha_metrics_directory``, each node writes the result of
+        ``steadfast-health`` for node_exporter. One file of alert rules and one dashboard
+        serve all systems. See ``docs/systems/monitoring.md``.
       - elasticsearch - a run writes a test document through each node after each
         step. After a harm, all nodes that it has changed go back, and so do the declared
         templates, repositories, policies and roles. See ``docs/systems/elasticsearch-changes.md``.
       - redis_cluster - a setting that needs no restart goes to one shard first, and
-        each step is judged by a write. A change that does harm is taken back. See
-        ``docs/systems/redis-cluster-changes.md``.
+        each step is judged by a write. See ``docs/systems/redis-cluster-changes.md``.
       - tomcat - a Tomcat that lacks session writes after a cut or a pause restarts
         itself. It does so only if it has no write that a peer lacks, and if a peer
         serves. Only one restarts at a time, and at most five times in 15 minutes.
@@ -428,47 +428,38 @@ releases:
         a harm, all Tomcats and balancers that it has changed go back, and not only
         the one that has failed. See ``docs/systems/tomcat-changes.md``.
       minor_changes:
-      - all roles - a node that has ``steadfast-health`` keeps the compiled code of
-        the modules in ``/run/steadfast-health``, so each call is shorter.
-      - all roles - a run with nothing to do takes no lock, and makes two module calls
-        on each node. All clusters are read, planned and verified together.
+      - all roles - a change can take longer than with 3.0.0, because the run watches
+        each step. See ``docs/run-times.md``.
+      - all roles - a run with nothing to do takes no lock. All clusters are read,
+        planned and verified together.
       - all roles - each task that changes a node has a row in the plan. So some plans
         have more rows than before, for the same work.
+      - all roles - from its first change on, a node keeps the compiled code of the
+        modules in ``/run/steadfast-health``.
       - all roles - if the change of one cluster does harm, the run changes no later
         cluster of that system.
       - all roles - the records on the nodes have a format number. A file of a newer
         version is refused, and no longer called damaged. See ``docs/stored-files.md``.
-      - all systems - a gate that protects against an outage only warns if no client
-        is served, or if the run returns to the last good state.
+      - all systems - a run no longer refuses a step because of an outage if clients
+        are already without service, or if you return to the former configuration.
+        It warns instead.
       - drill - ``drill_rejoin_playbook`` rebuilds a lost primary of a database, so
         that the drill ends with a whole cluster.
-      - drill - a series notes its time and its result on the nodes, for ``steadfast-health``.
-      - drill - if clients are not served again, the report names the cause. The lines
-        that the drill's own questions cause are no events.
+      - drill - if clients are not served again, the report names the cause.
       - drill - the plan and the report list what the series does not try. ``drill_vip_unit``
         names a service that the drill does not find.
       - drill - the probes ``http`` and ``command`` ask less often if their answers
         are slow. A probe that asks too seldom for its budget is inconclusive.
       - elasticsearch - ``steadfast-health`` keeps one hidden index with one document,
         ``steadfast-verify-health-*``, for its test write.
-      - elasticsearch - a run starts the keystore tool only if the keystore or a secret
-        has changed since the role wrote them.
       - elasticsearch - if a setting changes that acts only on the master, a changed
         node becomes the master before the former one restarts.
-      - elasticsearch - the plan also has rows for the removal of secrets, for declared
-        objects that are written after a change, for the wait of a repeated drain,
-        and for the end of an allocation limit before ``elasticsearch_restart``.
       - examples - each page in ``docs/examples`` has a directory to rehearse. PostgreSQL
         and MariaDB get playbooks, and a probe that writes rows.
-      - heartbeat - the plan shows that a reload clears the failures of groups, and
-        that a migration installs support files and changes the metrics.
       - heartbeat, keepalived, pacemaker - ``cloud_address`` has the new key ``interval``,
         the seconds between two calls of ``status_command``.
       - keepalived - ``examples/prometheus/keepalived-exporter.conf`` lets an exporter
         read the status files in the sandbox.
-      - keepalived - the code of ``steadfast-run`` is now in ``steadfast-run.2.pyz``.
-        A run removes ``steadfast-run.pyz`` when no check can still read it. That
-        needs no reload.
       - node - a timer on the node undoes a firewall rule for the SSH port, or a kernel
         setting in ``net.*``, if it cuts Ansible off.
       - pacemaker - a run refuses a new link whose address does not answer a ping
@@ -477,8 +468,6 @@ releases:
         needs to fail. The plan prints that time, and marks what cannot be undone.
       - redis_cluster - a backup records the checksums of its snapshots, and a restore
         compares them first.
-      - redis_cluster - a new cluster attaches all replicas at the same time, and
-        no longer waits 5 s for each replica.
       - rehearsal - ``rehearse run PLAYBOOK`` runs any playbook on a kept twin while
         a client watches. ``shell``, ``list`` and ``remove`` manage kept twins.
       - rehearsal - ``shared`` in ``rehearsal.yml`` gives all machines of a twin one
@@ -489,18 +478,15 @@ releases:
         It has both commits, what clients noticed, the plan, the changed tasks and
         their diffs. The chart shows the whole run. A change that was taken back fails,
         also if a play rescues it.
-      - tomcat - the balancer that holds a VIP gets its new files after the others.
-      - tomcat - the plan also has rows for the update of workers on a balancer whose
-        files stay, for the drain and the secrets of a Tomcat that leaves, and for
-        the record of what health checks expect.
       - tomcat - the rule ``parameters-dropped`` refuses a new ``maxPostSize`` or
         ``maxParameterCount`` of 0. Tomcat then drops what users send; -1 means no
         limit.
-      release_summary: The defaults are safer. Redis keeps each write that ``WAIT``
-        has confirmed, a backup of Elasticsearch has the data streams, verify fails
-        without a standby, and new clusters are closed. Before you upgrade, read the
-        porting guide below. From 2.0.0, also read that of 3.0.0. ``docs/limits.md``
-        has the known limits.
+      release_summary: The defaults are safer. The crash of a Redis master no longer
+        loses writes that ``WAIT`` has confirmed. A backup of Elasticsearch has the
+        data streams. Verify fails without a standby. New clusters of Elasticsearch
+        have a login and TLS, and new Tomcat clusters encrypt their sessions. A run
+        takes a harmful change back. Before you upgrade, read the porting guide below.
+        From 2.0.0, also read that of 3.0.0. ``docs/limits.md`` has the known limits.
       security_fixes:
       - elasticsearch - ``git add .`` took the keys in ``elasticsearch_ca_dir``. The
         next run writes a ``.gitignore`` there. If the keys are in your repository
