@@ -236,7 +236,7 @@ def check_copies(rollout: Rollout, ignored: Collection[str]) -> Iterator[Finding
         yield from refuse_gaps(name, leave_out_delays(copies, asynchronous), ignored)
         if copies.get("lacks_resending"):
             reason = "it cannot send the values that were changed in place"
-            remedy = "It runs with the files of version 2.0.0, so its next stop loses them. Choose a time with few users"
+            remedy = "It has the files of version 2.0.0, so its next stop loses them. Choose a time with few users"
             yield replace(refuse_unknown(name, reason), remedy=remedy)
         for fault in state["faults"]:
             if copies["is_partial"] and fault["rule"] == "replication-errors":
