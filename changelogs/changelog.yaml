@@ -283,6 +283,8 @@ releases:
         cluster stays as it is, and its plan warns. To switch it, set ``tomcat_encryption_enabled``
         to true, and run once with ``-e ha_accept=replication-changes``; that ends
         all sessions. Set it to false to keep clear text.
+      - tomcat - the default of ``tomcat_firewall_check_enabled`` is false, and no
+        longer empty, if ``node_manage_firewall`` is null. You need no step.
       - tomcat - the plan refuses to stop or drain a Tomcat of a cluster that still
         runs with the files of 2.0.0, because it cannot send the session values that
         were changed in place. Its first restart loses those values. So choose a time

@@ -23,6 +23,7 @@ breaking_changes:
   - >-
     tomcat - with encrypted sessions, an upgrade from a Tomcat before 10.1.56 to a later one needs your consent, because the two cannot read each other's
     messages. Add the ``ha_accept`` that the refusal prints. Verify names such a mix as ``encryption-versions-differ``.
+  - tomcat - the default of ``tomcat_firewall_check_enabled`` is false, and no longer empty, if ``node_manage_firewall`` is null. You need no step.
 security_fixes:
   - mod_jk - on Debian and Ubuntu, systemd creates ``/run/lock/apache2`` at boot. A local user could take that name first, and Apache then did not start.
 bugfixes:
